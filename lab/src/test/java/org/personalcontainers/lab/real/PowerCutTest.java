@@ -18,10 +18,12 @@ class PowerCutTest {
   private static final List<String> DIRECTORIES =
       List.of("/root", "/var/lib", "/var/lib/docker", "/gluster");
 
+  /** Removes the file of an earlier test first: ext4 flushes a file that replaces its content. */
   private static final String WRITE_FILES =
       """
       set -e
       for place in "$@"; do
+        rm -f $place/unsynced
         dd if=/dev/urandom of=$place/synced bs=64k count=1 conv=fsync 2>/dev/null
         python3 -c 'import os, sys; os.fsync(os.open(sys.argv[1], 0))' $place
       done
