@@ -12,9 +12,14 @@ record HttpRequestReader(ConnectionInput in, ServerLimits limits, RemotePeer pee
 
   /** A parsed request head whose body has not been read. */
   record ParsedHead(
-      String method, RequestTarget target, int length, boolean keepAlive, boolean expectsContinue) {
+      String method,
+      RequestTarget target,
+      int length,
+      boolean keepAlive,
+      boolean expectsContinue,
+      java.util.Map<String, String> headers) {
     ServerRequest with(byte[] body, RemotePeer peer, Optional<InetAddress> origin) {
-      return new ServerRequest(method, target.path(), target.query(), body, peer, origin);
+      return new ServerRequest(method, target.path(), target.query(), body, peer, origin, headers);
     }
   }
 
@@ -37,7 +42,11 @@ record HttpRequestReader(ConnectionInput in, ServerLimits limits, RemotePeer pee
         target(fields.get(1)),
         length(head),
         !head.hasToken("connection", "close"),
-        head.hasToken("expect", "100-continue"));
+        head.hasToken("expect", "100-continue"),
+        head.fields().entrySet().stream()
+            .collect(
+                java.util.stream.Collectors.toMap(
+                    java.util.Map.Entry::getKey, e -> String.join(",", e.getValue()))));
   }
 
   private static void checkFraming(HttpHead head) throws MalformedHttpException {

@@ -176,17 +176,10 @@ final class ServerConnection implements Runnable {
       head.append("Content-Type: ").append(response.type()).append("\r\n");
       head.append("X-Content-Type-Options: nosniff\r\n");
     }
-    response
-        .retryAfter()
-        .ifPresent(wait -> head.append("Retry-After: ").append(seconds(wait)).append("\r\n"));
+    response.headers().forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
     head.append("Cache-Control: no-store\r\n");
     head.append(keepAlive ? "\r\n" : "Connection: close\r\n\r\n");
     return head.toString().getBytes(StandardCharsets.ISO_8859_1);
-  }
-
-  /** Rounds up to whole seconds. */
-  private static long seconds(Duration wait) {
-    return wait.plusNanos(999_999_999).toSeconds();
   }
 
   /**

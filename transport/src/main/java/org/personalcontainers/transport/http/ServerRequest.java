@@ -1,6 +1,8 @@
 package org.personalcontainers.transport.http;
 
 import java.net.InetAddress;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.transport.identity.RemotePeer;
@@ -12,6 +14,7 @@ import org.personalcontainers.transport.identity.RemotePeer;
  * @param query decoded; without duplicate names
  * @param body shared, not copied; handlers must not modify it
  * @param origin the client's network address; empty for a local request
+ * @param headers by lower-case name; the values of a repeated header are joined with commas
  */
 @SuppressWarnings(
     "ArrayRecordComponent") // Instances are never compared, and a copy would double the memory.
@@ -21,11 +24,28 @@ public record ServerRequest(
     SortedMap<String, String> query,
     byte[] body,
     RemotePeer peer,
-    Optional<InetAddress> origin) {
+    Optional<InetAddress> origin,
+    Map<String, String> headers) {
+
+  /** Creates a request without headers. */
+  public ServerRequest(
+      String method,
+      String path,
+      SortedMap<String, String> query,
+      byte[] body,
+      RemotePeer peer,
+      Optional<InetAddress> origin) {
+    this(method, path, query, body, peer, origin, Map.of());
+  }
 
   /** Creates a local request. */
   public ServerRequest(
       String method, String path, SortedMap<String, String> query, byte[] body, RemotePeer peer) {
     this(method, path, query, body, peer, Optional.empty());
+  }
+
+  /** Returns the value of a header. The name is case-insensitive. */
+  public Optional<String> header(String name) {
+    return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
   }
 }

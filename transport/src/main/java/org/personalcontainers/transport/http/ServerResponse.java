@@ -1,7 +1,11 @@
 package org.personalcontainers.transport.http;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,11 +13,30 @@ import java.util.Optional;
  *
  * @param type the content type; empty if there is no body
  * @param body shared, not copied
- * @param retryAfter the Retry-After value for a rate-limited client
+ * @param headers additional headers
+ * @param streamBody writes the body of a streamed response, in place of {@code body}
  */
 @SuppressWarnings(
     "ArrayRecordComponent") // Instances are never compared, and a copy would double the memory.
-public record ServerResponse(int status, String type, byte[] body, Optional<Duration> retryAfter) {
+public record ServerResponse(
+    int status,
+    String type,
+    byte[] body,
+    Map<String, String> headers,
+    Optional<StreamBody> streamBody) {
+  /** Writes a body of unknown length, on the request's virtual thread. */
+  @FunctionalInterface
+  public interface StreamBody {
+    /**
+     * Writes until the response is complete. {@code flush()} sends the data. The server notices a
+     * disconnected client only on a write, so an idle stream must write a heartbeat.
+     *
+     * @throws IOException if the client has disconnected or has stopped reading
+     * @throws InterruptedException if the server is closing
+     */
+    void writeTo(OutputStream out) throws IOException, InterruptedException;
+  }
+
   public ServerResponse {
     if (status < 200 || status > 599) {
       throw new IllegalArgumentException("invalid response status " + status);
@@ -24,7 +47,7 @@ public record ServerResponse(int status, String type, byte[] body, Optional<Dura
   }
 
   public ServerResponse(int status, String type, byte[] body) {
-    this(status, type, body, Optional.empty());
+    this(status, type, body, Map.of(), Optional.empty());
   }
 
   public static ServerResponse json(byte[] body) {
@@ -42,8 +65,30 @@ public record ServerResponse(int status, String type, byte[] body, Optional<Dura
 
   /** Returns a 429 response. */
   public static ServerResponse tooManyRequests(Duration wait, String text) {
-    byte[] body = text.getBytes(StandardCharsets.UTF_8);
-    return new ServerResponse(429, "text/plain; charset=utf-8", body, Optional.of(wait));
+    long seconds = wait.plusNanos(999_999_999).toSeconds();
+    return text(429, text).withHeader("Retry-After", String.valueOf(seconds));
+  }
+
+  /** Returns a 200 response whose body is written while the client reads it. */
+  public static ServerResponse stream(String contentType, StreamBody body) {
+    return new ServerResponse(200, contentType, new byte[0], Map.of(), Optional.of(body));
+  }
+
+  /** Returns a copy that has the header. It replaces a default header of the same name. */
+  public ServerResponse withHeader(String name, String value) {
+    if ((name + value).chars().anyMatch(Character::isISOControl)) {
+      throw new IllegalArgumentException("header contains control characters");
+    }
+    Map<String, String> more = new HashMap<>(headers);
+    more.put(name, value);
+    return new ServerResponse(status, type, body, Map.copyOf(more), streamBody);
+  }
+
+  /** Returns the Retry-After value for a rate-limited client. */
+  public Optional<Duration> retryAfter() {
+    return Optional.ofNullable(headers.get("Retry-After"))
+        .map(Long::parseLong)
+        .map(Duration::ofSeconds);
   }
 
   /** Returns a 204 response. */
