@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.disk.FileStorage;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -34,6 +35,7 @@ final class ManagerUnit implements RequestHandler {
   /** The agent's package only recommends the manager's package. */
   private static final ApiError NOT_INSTALLED =
       ApiError.of(
+          ErrorCode.UNAVAILABLE,
           PACKAGE + " is not installed",
           "install it on the same node as personal-containers-agent");
 
@@ -120,6 +122,7 @@ final class ManagerUnit implements RequestHandler {
   /** The message does not say "this node", because it is also shown on other nodes. */
   private static ApiError failed(String subcommand, String cause) {
     return ApiError.of(
+        ErrorCode.UNAVAILABLE,
         "systemd failed to %s %s: %s".formatted(subcommand, PACKAGE, cause),
         "for details, run: journalctl -u " + PACKAGE);
   }

@@ -19,6 +19,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.ClusterInfo;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.TraceEvents;
 import org.personalcontainers.core.json.JsonCodec;
@@ -286,12 +287,15 @@ final class ClusterBootstrapTest {
 
   private ServerResponse manager(ServerRequest request) throws InterruptedException {
     if (outages-- > 0) {
-      ApiError error = ApiError.of("the manager is starting", "try again");
+      ApiError error = ApiError.of(ErrorCode.UNAVAILABLE, "the manager is starting", "try again");
       return ServerResponse.json(503, JsonCodec.of(ApiError.class).write(error));
     }
     if (request.path().equals("/v1/cluster") && !bootstrapped) {
       ApiError error =
-          ApiError.of("the manager on this node is not part of a cluster", "bootstrap one");
+          ApiError.of(
+              ErrorCode.NO_CLUSTER,
+              "the manager on this node is not part of a cluster",
+              "bootstrap one");
       return ServerResponse.json(421, JsonCodec.of(ApiError.class).write(error));
     }
     if (!request.path().equals("/v1/bootstrap")) {
@@ -316,7 +320,8 @@ final class ClusterBootstrapTest {
   private ServerResponse dryRun(String yaml) {
     requests.add("POST dry");
     if (dryRunFailures-- > 0) {
-      ApiError error = ApiError.of("no join request from pi3", "power it on");
+      ApiError error =
+          ApiError.of(ErrorCode.UNAVAILABLE, "no join request from pi3", "power it on");
       return ServerResponse.json(503, JsonCodec.of(ApiError.class).write(error));
     }
     return ServerResponse.json(

@@ -17,6 +17,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.ClusterInfo;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
@@ -121,7 +122,9 @@ final class SlowBootstrapTest {
 
   private static ServerResponse error(int status, String message) {
     return ServerResponse.json(
-        status, JsonCodec.of(ApiError.class).write(ApiError.of(message, "try again")));
+        status,
+        JsonCodec.of(ApiError.class)
+            .write(ApiError.of(ErrorCode.ofStatus(status), message, "try again")));
   }
 
   private String yaml() {

@@ -11,6 +11,7 @@ import org.personalcontainers.cli.command.CliMessageFormatter;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UnknownOutcomeHint;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
@@ -187,7 +188,10 @@ public final class ApiClient implements AutoCloseable {
       return JsonCodec.of(ApiError.class).read(response.body());
     } catch (DecodeException e) {
       String text = new String(response.body(), StandardCharsets.UTF_8).strip();
-      return ApiError.of(name() + " returned " + response.status() + ": " + text, "");
+      return ApiError.of(
+          ErrorCode.ofStatus(response.status()),
+          name() + " returned " + response.status() + ": " + text,
+          "");
     }
   }
 

@@ -39,6 +39,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.api",
               Set.of(
+                  "manager.user",
                   "manager.certificates",
                   "manager.history",
                   "manager.join",
@@ -54,6 +55,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.metrics",
               Set.of("manager.api", "manager.certificates", "manager.reconciler", "manager.store")),
+          Map.entry("manager.user", Set.of()),
           Map.entry("manager.agents", Set.of("manager.reconciler")),
           Map.entry("manager.peer.jgroups", Set.of()),
           Map.entry("manager.history", Set.of("manager.reconciler", "manager.store")),

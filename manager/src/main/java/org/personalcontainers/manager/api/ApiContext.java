@@ -47,7 +47,7 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
    */
   private ApiException stateUnavailable(RaftRole before) {
     return cluster.isMember() && !(before instanceof RaftRole.Leader)
-        ? ApiException.unavailable(
+        ? ApiException.noLeader(
             "the manager on this node has just started and has not received the cluster state yet",
             "try again; running services are not affected")
         : ApiException.noCluster(
@@ -113,7 +113,7 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
               .map(ApiContext::leaderStalled)
               .orElseGet(ApiContext::notObservedYet);
       case RaftRole.Follower(var leader, var term) ->
-          ApiException.unavailable(
+          ApiException.noLeader(
               "this manager is a follower; the leader is " + leader.node(),
               "send the request to " + leader.node());
       case RaftRole.NoLeader none when cluster.missingKey().isPresent() ->
@@ -124,7 +124,7 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
                   + " /var/lib/personal-containers/manager/vault.json from a backup and restart"
                   + " this manager; running services are not affected");
       case RaftRole.NoLeader none ->
-          ApiException.unavailable(
+          ApiException.noLeader(
               "the cluster has no leader: an election is in progress, or the managers have lost"
                   + " quorum",
               "try again; running services are not affected");
@@ -139,7 +139,7 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
   }
 
   private static ApiException notObservedYet() {
-    return ApiException.unavailable(
+    return ApiException.noLeader(
         "the leader is still collecting the status of the nodes", "try again");
   }
 

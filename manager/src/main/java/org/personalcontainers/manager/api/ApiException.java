@@ -3,95 +3,108 @@ package org.personalcontainers.manager.api;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UnknownOutcomeHint;
 import org.personalcontainers.core.spec.tree.FileProblem;
 
 /** A failed request, with the HTTP status and the error body of the response. */
-final class ApiException extends RuntimeException {
-  private static final int NO_CLUSTER = 421;
+public final class ApiException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  private final int status;
   private final transient ApiError error;
 
-  ApiException(int status, ApiError error) {
+  public ApiException(ErrorCode code, String message, String remedy) {
+    this(ApiError.of(code, message, remedy));
+  }
+
+  public ApiException(ApiError error) {
     super(error.message());
-    this.status = status;
+
     this.error = error;
   }
 
-  static ApiException badRequest(String message, String remedy) {
-    return new ApiException(400, ApiError.of(message, remedy));
+  public static ApiException badRequest(String message, String remedy) {
+    return new ApiException(ErrorCode.BAD_REQUEST, message, remedy);
   }
 
-  static ApiException forbidden(String message, String remedy) {
-    return new ApiException(403, ApiError.of(message, remedy));
+  public static ApiException forbidden(String message, String remedy) {
+    return new ApiException(ErrorCode.FORBIDDEN, message, remedy);
   }
 
-  static ApiException notFound(String message, String remedy) {
-    return new ApiException(404, ApiError.of(message, remedy));
+  public static ApiException notFound(String message, String remedy) {
+    return new ApiException(ErrorCode.NOT_FOUND, message, remedy);
   }
 
-  static ApiException conflict(String message, String remedy) {
-    return new ApiException(409, ApiError.of(message, remedy));
+  public static ApiException conflict(String message, String remedy) {
+    return new ApiException(ErrorCode.CONFLICT, message, remedy);
   }
 
   /**
    * This manager has no cluster. Another manager may be able to serve the request, or this one
    * later.
    */
-  static ApiException noCluster(String message, String remedy) {
-    return new ApiException(NO_CLUSTER, ApiError.of(message, remedy));
+  public static ApiException noCluster(String message, String remedy) {
+    return new ApiException(ErrorCode.NO_CLUSTER, message, remedy);
   }
 
-  static ApiException outdated(String message, ApiError.Conflict newer) {
+  public static ApiException outdated(String message, ApiError.Conflict newer) {
     String remedy = "review the current cluster.yml and apply your change again";
-    return new ApiException(409, new ApiError(message, remedy, List.of(), Optional.of(newer)));
+    return new ApiException(
+        new ApiError(ErrorCode.REVISION_CONFLICT, message, remedy, List.of(), Optional.of(newer)));
   }
 
-  static ApiException unprocessable(String message, String remedy) {
-    return new ApiException(422, ApiError.of(message, remedy));
+  public static ApiException unprocessable(String message, String remedy) {
+    return new ApiException(ErrorCode.UNPROCESSABLE, message, remedy);
   }
 
-  static ApiException invalidSpec(List<FileProblem> problems) {
+  public static ApiException invalidSpec(List<FileProblem> problems) {
     String count = problems.size() == 1 ? "1 problem" : problems.size() + " problems";
     return new ApiException(
-        422,
         new ApiError(
+            ErrorCode.INVALID_SPEC,
             count + " in cluster.yml; nothing was changed",
             "fix cluster.yml and try again",
             problems.stream().map(FileProblem::toString).toList(),
             Optional.empty()));
   }
 
-  static ApiException invalidStack(List<FileProblem> problems) {
+  public static ApiException invalidStack(List<FileProblem> problems) {
     return invalidStack(
         problems.stream().map(FileProblem::toString).toList(), "fix the file and try again");
   }
 
-  static ApiException invalidStack(List<String> problems, String remedy) {
+  public static ApiException invalidStack(List<String> problems, String remedy) {
     String count = problems.size() == 1 ? "1 problem" : problems.size() + " problems";
     return new ApiException(
-        422,
         new ApiError(
-            count + " in the stack; nothing was changed", remedy, problems, Optional.empty()));
+            ErrorCode.INVALID_STACK,
+            count + " in the stack; nothing was changed",
+            remedy,
+            problems,
+            Optional.empty()));
   }
 
-  static ApiException unavailable(String message, String remedy) {
-    return new ApiException(503, ApiError.of(message, remedy));
+  public static ApiException unavailable(String message, String remedy) {
+    return new ApiException(ErrorCode.UNAVAILABLE, message, remedy);
+  }
+
+  /** No leader is ready. The client can retry, because nothing was changed. */
+  public static ApiException noLeader(String message, String remedy) {
+    return new ApiException(ErrorCode.NO_LEADER, message, remedy);
   }
 
   /** The request may or may not have been applied. */
-  static ApiException unknownOutcome(String message, String path) {
-    return unavailable(message, new UnknownOutcomeHint(path).remedy());
+  public static ApiException unknownOutcome(String message, String path) {
+    return new ApiException(
+        ErrorCode.UNKNOWN_OUTCOME, message, new UnknownOutcomeHint(path).remedy());
   }
 
-  int status() {
-    return status;
+  public int status() {
+    return error.code().status();
   }
 
-  ApiError error() {
+  public ApiError error() {
     return error;
   }
 }

@@ -4,14 +4,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 
-/**
- * An HTTP request with its path parameters.
- *
- * @param actor the client's name as it is recorded in the history
- */
-record ApiRequest(ServerRequest request, Map<String, String> pathParameters, String actor) {
+/** An HTTP request with its path parameters. */
+public record ApiRequest(ServerRequest request, Map<String, String> pathParameters, Caller caller) {
+  /** Returns the client's name as it is recorded in the history. */
+  public String actor() {
+    return caller.name();
+  }
+
   /** Returns the value of a path parameter. */
   String pathParameter(String name) {
     return Optional.ofNullable(pathParameters.get(name)).orElseThrow();

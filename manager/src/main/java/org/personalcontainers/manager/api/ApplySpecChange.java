@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.plan.StorageDriverChangeCheck;
@@ -78,8 +79,8 @@ record ApplySpecChange(
         UnknownSettingCheck.find(yaml, stackDeployer().changed(state.spec(), spec));
     if (!unknown.isEmpty() && history().findByText(yaml).isEmpty()) {
       throw new ApiException(
-          422,
           new ApiError(
+              ErrorCode.INVALID_SPEC,
               "cluster.yml contains unknown stack settings; nothing was changed",
               "fix cluster.yml and try again",
               unknown,

@@ -101,7 +101,7 @@ public final class EnrollmentRepository {
       case StoreResult.NotLeader(var leader) ->
           throw leader
               .map(member -> notLeader(member.node()))
-              .orElseGet(() -> ApiException.unavailable("the cluster has no leader", "try again"));
+              .orElseGet(() -> ApiException.noLeader("the cluster has no leader", "try again"));
       case StoreResult.TooLarge(String reason) ->
           throw ApiException.conflict(reason, "remove unused stacks or secrets to free space");
       case StoreResult.Unknown(String reason) ->

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.api;
 
+import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -82,10 +85,12 @@ public final class ManagerApi implements RequestHandler {
   }
 
   private ServerResponse dispatch(ServerRequest request, String actor) throws InterruptedException {
+    String origin = request.origin().map(InetAddress::getHostAddress).orElse("local");
+    Caller caller = new Caller(actor, UserRole.ADMIN, origin);
     for (Endpoint endpoint : endpoints) {
       Optional<Map<String, String>> pathParameters = endpoint.match(request.path());
       if (pathParameters.isPresent() && endpoint.method().equals(request.method())) {
-        return dispatch(endpoint, new ApiRequest(request, pathParameters.get(), actor));
+        return dispatch(endpoint, new ApiRequest(request, pathParameters.get(), caller));
       }
     }
     throw ApiException.notFound(

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
@@ -69,12 +70,15 @@ public final class BootstrapEndpoints {
       return action.handle(request);
     } catch (DecodeException e) {
       return error(
-          400, ApiError.of("invalid request body: " + e.getMessage(), "see docs/reference/api.md"));
+          ApiError.of(
+              ErrorCode.BAD_REQUEST,
+              "invalid request body: " + e.getMessage(),
+              "see docs/reference/api.md"));
     }
   }
 
-  private static ServerResponse error(int status, ApiError error) {
-    return ServerResponse.json(status, ERROR.write(error));
+  private static ServerResponse error(ApiError error) {
+    return ServerResponse.json(error.code().status(), ERROR.write(error));
   }
 
   private ServerResponse challenge(ServerRequest request) {
@@ -124,11 +128,10 @@ public final class BootstrapEndpoints {
 
   /** Returns 422 for an invalid file, 503 for a temporary problem, and 409 otherwise. */
   private static ServerResponse errorResponse(Bootstrapper.Result.Rejected rejection) {
-    int fallbackStatus = rejection.retryable() ? 503 : 409;
-    int status = rejection.problems().isEmpty() ? fallbackStatus : 422;
+    ErrorCode fallback = rejection.retryable() ? ErrorCode.UNAVAILABLE : ErrorCode.CONFLICT;
+    ErrorCode code = rejection.problems().isEmpty() ? fallback : ErrorCode.INVALID_SPEC;
     return error(
-        status,
         new ApiError(
-            rejection.message(), rejection.remedy(), rejection.problems(), Optional.empty()));
+            code, rejection.message(), rejection.remedy(), rejection.problems(), Optional.empty()));
   }
 }

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.peer;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.api.EventLog;
@@ -86,7 +87,10 @@ record PeerRequestHandler(
 
   private static ServerResponse error(int status, String message) {
     return ServerResponse.json(
-        status, ERROR_CODEC.write(ApiError.of(message, "run the command on the leader node")));
+        status,
+        ERROR_CODEC.write(
+            ApiError.of(
+                ErrorCode.ofStatus(status), message, "run the command on the leader node")));
   }
 
   private static byte[] encode(ServerResponse response) {

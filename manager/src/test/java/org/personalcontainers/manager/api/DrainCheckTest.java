@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.http.RequestTarget;
@@ -35,7 +36,9 @@ class DrainCheckTest {
       throws InterruptedException {
     ServerResponse rejected = drain(fixture, "pi1");
     assertEquals(409, rejected.status());
-    assertEquals(ApiError.of(message, remedy), JsonCodec.of(ApiError.class).read(rejected.body()));
+    assertEquals(
+        ApiError.of(ErrorCode.CONFLICT, message, remedy),
+        JsonCodec.of(ApiError.class).read(rejected.body()));
   }
 
   /** Neither drain has reached the swarm yet. */

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApplySpecResult;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
@@ -110,6 +111,7 @@ class NodeRemovalCheckTest {
     assertEquals(409, rejected.status());
     assertEquals(
         ApiError.of(
+            ErrorCode.CONFLICT,
             "volume \"docker\" needs more nodes than would remain",
             "add another node before removing pi3, or replace the machine: pcctl node replace pi3"),
         read(ApiError.class, rejected));

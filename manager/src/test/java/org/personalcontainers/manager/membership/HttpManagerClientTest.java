@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -106,7 +107,10 @@ class HttpManagerClientTest {
 
   @Test
   void reportsAgentErrorAndRemedyOnOneLine() {
-    error = Optional.of(ApiError.of("failed to start:\nout of memory", "check the journal"));
+    error =
+        Optional.of(
+            ApiError.of(
+                ErrorCode.UNAVAILABLE, "failed to start:\nout of memory", "check the journal"));
     IOException failure = assertThrows(IOException.class, this::identify);
     assertEquals("failed to start: out of memory; check the journal", failure.getMessage());
   }

@@ -1,0 +1,16 @@
+package org.personalcontainers.core.api;
+
+/** What a user is allowed to do. Each role includes the roles before it. */
+public enum UserRole {
+  /** Reads everything that cannot reveal a secret. */
+  VIEWER,
+  /** Manages stacks, apps, secrets and certificates. */
+  DEPLOYER,
+  /** Manages cluster.yml, nodes, approvals, join keys and users. */
+  ADMIN;
+
+  /** Returns whether this role is allowed to do everything that the other role is. */
+  public boolean includes(UserRole other) {
+    return compareTo(other) >= 0;
+  }
+}
