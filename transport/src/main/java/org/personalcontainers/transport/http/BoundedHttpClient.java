@@ -2,26 +2,33 @@ package org.personalcontainers.transport.http;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 
 /**
- * An HTTP client for one server. It reuses one connection, sends one request at a time and
- * reconnects when needed. Thread-safe; waiting for other calls counts against the timeout.
+ * An HTTP client for one server, built on Apache HttpCore. It reuses one connection, sends one
+ * request at a time and reconnects when needed. Thread-safe; waiting for other calls counts against
+ * the timeout.
  */
 public final class BoundedHttpClient implements AutoCloseable {
   /** The default response limit, which is enough for a daemon's largest list. */
   private static final int MAX_BYTES = 16 << 20;
+
+  private static final Set<String> RESERVED_HEADERS =
+      Set.of("host", "content-length", "transfer-encoding");
 
   private final HttpConnector connector;
   private final int maxBytes;
@@ -45,13 +52,7 @@ public final class BoundedHttpClient implements AutoCloseable {
    * @param maxBytes the response limit; a larger response causes {@link NoResponseException}
    */
   public static BoundedHttpClient unix(Path socket, int maxBytes) {
-    return new BoundedHttpClient(
-        new HttpConnector(
-            UnixDomainSocketAddress.of(socket),
-            socket.toString(),
-            "localhost",
-            PlainDuplexStream::open),
-        maxBytes);
+    return new BoundedHttpClient(HttpConnector.unix(socket), maxBytes);
   }
 
   /**
@@ -71,33 +72,7 @@ public final class BoundedHttpClient implements AutoCloseable {
    */
   public static BoundedHttpClient tls(
       InetSocketAddress address, Supplier<ClusterTls> tls, ExpectedPeer expected, int maxBytes) {
-    String endpoint = address.getHostString() + ":" + address.getPort();
-    return new BoundedHttpClient(
-        new HttpConnector(
-            address,
-            endpoint,
-            endpoint,
-            channel -> connectAndVerify(channel, address, tls, expected)),
-        maxBytes);
-  }
-
-  private static DuplexStream connectAndVerify(
-      SocketChannel channel,
-      InetSocketAddress address,
-      Supplier<ClusterTls> tls,
-      ExpectedPeer expected)
-      throws IOException {
-    DuplexStream duplex = TlsDuplexStream.connect(channel, address, tls.get());
-    if (!expected.matches(duplex.peer())) {
-      throw new UnexpectedPeerException(
-          "unexpected peer at %s:%d: expected %s, found %s"
-              .formatted(
-                  address.getHostString(),
-                  address.getPort(),
-                  expected.describe(),
-                  duplex.peer().describe()));
-    }
-    return duplex;
+    return new BoundedHttpClient(HttpConnector.tls(address, tls, expected), maxBytes);
   }
 
   /**
@@ -116,15 +91,83 @@ public final class BoundedHttpClient implements AutoCloseable {
   public ClientResponse call(
       String method, String path, Map<String, String> headers, byte[] body, Duration timeout)
       throws IOException {
-    byte[] head =
-        new OutgoingRequestHead(method, path, headers, body.length).bytes(connector.host());
+    ClassicHttpRequest request = request(method, path, headers, body);
     long deadline = System.nanoTime() + timeout.toNanos();
     acquireLock(timeout);
     try {
-      return exchange(head, body, deadline, timeout);
+      ClientConnection connection = connection(deadline, timeout);
+      try {
+        return call(connection, request, body, deadline, timeout);
+      } catch (RequestNotSentException e) {
+        // The server can close an idle connection just as it is reused.
+        return call(connection(deadline, timeout), request, body, deadline, timeout);
+      }
     } finally {
       lock.unlock();
     }
+  }
+
+  private ClientResponse call(
+      ClientConnection connection,
+      ClassicHttpRequest request,
+      byte[] body,
+      long deadline,
+      Duration timeout)
+      throws IOException {
+    ClientResponse response =
+        exchange(
+            connection, deadline, timeout, () -> connection.send(request, body).readAll(maxBytes));
+    if (!connection.isKeptAlive()) {
+      closeConnection();
+    }
+    return response;
+  }
+
+  /**
+   * Sends a request on a new connection and returns when the response headers have arrived. The
+   * response owns the connection: it does not delay other calls, and the caller must close it.
+   * Fails like {@link #call(String, String, byte[], Duration)}.
+   *
+   * @param timeout the limit for connecting and for the response headers
+   */
+  public StreamedResponse stream(
+      String method, String path, Map<String, String> headers, byte[] body, Duration timeout)
+      throws IOException {
+    ClassicHttpRequest request = request(method, path, headers, body);
+    long deadline = System.nanoTime() + timeout.toNanos();
+    ClientConnection connection = connector.open(deadline, timeout);
+    return exchange(connection, deadline, timeout, () -> connection.send(request, body));
+  }
+
+  /** Validates the request to prevent request smuggling. */
+  private ClassicHttpRequest request(
+      String method, String path, Map<String, String> headers, byte[] body) {
+    if (!isToken(method)) {
+      throw new IllegalArgumentException("unsupported method: " + method);
+    }
+    if (!path.startsWith("/")
+        || path.chars().anyMatch(character -> character <= ' ' || character >= 127)) {
+      throw new IllegalArgumentException("path is not encoded: " + path);
+    }
+    ClassicHttpRequest request = new BasicClassicHttpRequest(method, null, null, path);
+    request.addHeader("Host", connector.host());
+    request.addHeader("Content-Length", body.length);
+    headers.forEach(
+        (name, value) -> {
+          if (!isToken(name) || RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException("invalid or reserved header: " + name);
+          }
+          if (value.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("header " + name + " contains control characters");
+          }
+          request.addHeader(name, value);
+        });
+    return request;
+  }
+
+  private static boolean isToken(String text) {
+    return !text.isEmpty()
+        && text.chars().allMatch(c -> c == '-' || (c < 127 && Character.isLetterOrDigit(c)));
   }
 
   public ClientResponse get(String path, Duration timeout) throws IOException {
@@ -151,38 +194,26 @@ public final class BoundedHttpClient implements AutoCloseable {
     return timeout.toMillis() + " ms";
   }
 
-  private ClientResponse exchange(byte[] head, byte[] body, long deadline, Duration timeout)
-      throws IOException {
-    ClientConnection connection = connection(deadline, timeout);
-    try {
-      return exchange(connection, head, body, deadline, timeout);
-    } catch (RequestNotSentException e) {
-      // The server can close an idle connection just as it is reused.
-      closeConnection();
-      return exchange(connection(deadline, timeout), head, body, deadline, timeout);
-    }
-  }
-
-  private ClientResponse exchange(
-      ClientConnection connection, byte[] head, byte[] body, long deadline, Duration timeout)
+  private <T> T exchange(
+      ClientConnection connection,
+      long deadline,
+      Duration timeout,
+      ClientConnection.BlockingCall<T> exchange)
       throws IOException {
     try {
-      HttpResponseReader.ParsedResponse received =
-          connection.exchange(head, body, deadline, maxBytes);
-      if (!received.keepAlive()) {
-        closeConnection();
-      }
-      return received.response();
-    } catch (RequestNotSentException e) {
-      throw e;
-    } catch (DeadlineExceededException e) {
-      closeConnection();
-      throw new NoResponseException(
-          "no response from " + connector.endpoint() + " within " + format(timeout), e);
+      return ClientConnection.withDeadline(connection.channel(), deadline, exchange);
     } catch (IOException e) {
-      closeConnection();
+      connection.close();
+      if (e instanceof RequestNotSentException) {
+        throw e;
+      }
       throw new NoResponseException(
-          "no response from " + connector.endpoint() + ": " + e.getMessage(), e);
+          "no response from "
+              + connector.endpoint()
+              + (e instanceof SocketTimeoutException
+                  ? " within " + format(timeout)
+                  : ": " + e.getMessage()),
+          e);
     }
   }
 
@@ -218,11 +249,11 @@ public final class BoundedHttpClient implements AutoCloseable {
     return connect(timeout).exporter();
   }
 
-  private DuplexStream connect(Duration timeout) throws IOException {
+  private ClientConnection connect(Duration timeout) throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     acquireLock(timeout);
     try {
-      return connection(deadline, timeout).duplex();
+      return connection(deadline, timeout);
     } finally {
       lock.unlock();
     }

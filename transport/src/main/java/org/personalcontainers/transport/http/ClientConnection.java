@@ -1,102 +1,171 @@
 package org.personalcontainers.transport.http;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channel;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParserFactory;
+import org.apache.hc.core5.http.io.entity.InputStreamEntity;
+import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.util.Timeout;
 import org.personalcontainers.transport.acceptor.SocketDeadline;
+import org.personalcontainers.transport.identity.RemotePeer;
+import org.personalcontainers.transport.identity.TlsChannelBinding;
 
-/** The client side of a connection. */
-final class ClientConnection {
+/**
+ * An HttpCore connection to an identified peer. Requests are sent without HttpCore's executor,
+ * which does not report whether a failed request was sent.
+ */
+final class ClientConnection extends DefaultBHttpClientConnection {
+  private static final Http1Config LIMITS =
+      Http1Config.custom().setMaxLineLength(16 * 1024).setMaxHeaderCount(64).build();
+  private static final int MAX_INTERIM_RESPONSES = 10;
+
   /**
    * Shorter than the idle timeout of the servers, so that they do not close the connection during a
    * write.
    */
   private static final Duration MAX_IDLE = Duration.ofSeconds(60);
 
-  private static final int WRITE_CHUNK_BYTES = 16 * 1024;
-
   private final SocketChannel channel;
-  private final DuplexStream duplex;
-  private final ConnectionInput in;
+  private final RemotePeer peer;
+  private final Optional<TlsChannelBinding> exporter;
   private long lastUsedNanos = System.nanoTime();
+  private boolean keepAlive = true;
 
-  ClientConnection(SocketChannel channel, DuplexStream duplex) {
+  /** An operation that blocks on a channel. */
+  interface BlockingCall<T> {
+    T call() throws IOException;
+  }
+
+  ClientConnection(
+      SocketChannel channel, Socket socket, RemotePeer peer, Optional<TlsChannelBinding> exporter)
+      throws IOException {
+    super(LIMITS, null, null, null, null, null, new DefaultHttpResponseParserFactory(LIMITS));
     this.channel = channel;
-    this.duplex = duplex;
-    this.in = new ConnectionInput(duplex.in());
+    this.peer = peer;
+    this.exporter = exporter;
+    bind(socket);
   }
 
-  DuplexStream duplex() {
-    return duplex;
+  RemotePeer peer() {
+    return peer;
   }
 
+  Optional<TlsChannelBinding> exporter() {
+    return exporter;
+  }
+
+  SocketChannel channel() {
+    return channel;
+  }
+
+  /** Returns whether the connection is open and has no unexpected input. */
   boolean isReusable() {
-    return System.nanoTime() - lastUsedNanos < MAX_IDLE.toNanos()
-        && !in.hasBuffered()
-        && duplex.isIdle();
+    if (!keepAlive || !channel.isOpen() || System.nanoTime() - lastUsedNanos > MAX_IDLE.toNanos()) {
+      return false;
+    }
+    try {
+      awaitInput(Timeout.ONE_MILLISECOND);
+      return false;
+    } catch (IOException e) {
+      return e instanceof SocketTimeoutException;
+    }
   }
 
-  HttpResponseReader.ParsedResponse exchange(
-      byte[] head, byte[] body, long deadlineNanos, int maxBytes) throws IOException {
+  /**
+   * Runs an operation and closes the channel at the deadline. If the operation succeeds just as the
+   * deadline expires, its result is returned and the channel is closed.
+   *
+   * @throws SocketTimeoutException if the operation fails because of the deadline
+   */
+  static <T> T withDeadline(SocketChannel channel, long deadlineNanos, BlockingCall<T> operation)
+      throws IOException {
     SocketDeadline deadline = SocketDeadline.startNanos(channel, deadlineNanos - System.nanoTime());
     try (deadline) {
-      HttpResponseReader.ParsedResponse received = exchange(head, body, maxBytes);
-      lastUsedNanos = System.nanoTime();
-      deadline.close();
-      // If the deadline has expired, the channel could be closed during the next request.
-      return new HttpResponseReader.ParsedResponse(
-          received.response(), received.keepAlive() && !deadline.isExpired());
+      return operation.call();
     } catch (IOException e) {
-      throw deadline.isExpired() && !(e instanceof RequestNotSentException)
-          ? new DeadlineExceededException(e)
-          : e;
-    }
-  }
-
-  private HttpResponseReader.ParsedResponse exchange(byte[] head, byte[] body, int maxBytes)
-      throws IOException {
-    send(head);
-    HttpResponseReader reader = new HttpResponseReader(in, maxBytes);
-    try {
-      OutputStream out = duplex.out();
-      for (int at = 0; at < body.length; at += WRITE_CHUNK_BYTES) {
-        out.write(body, at, Math.min(WRITE_CHUNK_BYTES, body.length - at));
+      if (deadline.isExpired() && !(e instanceof RequestNotSentException)) {
+        throw (IOException) new SocketTimeoutException("timed out").initCause(e);
       }
-      out.flush();
-    } catch (IOException e) {
-      // A server can reject a request without reading all of it, and still sends a response.
-      return readEarlyResponse(reader, e);
+      throw e;
+    } finally {
+      if (deadline.isExpired()) {
+        closeQuietly(channel);
+      }
     }
-    return reader.read();
   }
 
-  /** A partly written head is not a request, so a failure counts as not sent. */
-  private void send(byte[] head) throws RequestNotSentException {
+  /** Sends a request and reads the response up to its body. */
+  StreamedResponse send(ClassicHttpRequest request, byte[] body) throws IOException {
     try {
-      duplex.out().write(head);
-    } catch (IOException e) {
+      sendRequestHeader(request);
+      flush();
+    } catch (IOException | HttpException e) {
+      // A partly written head is not a request.
       throw new RequestNotSentException("connection lost: " + e.getMessage(), e);
     }
+    try {
+      // A stream is copied in small pieces. One large write needs a direct buffer of its size.
+      request.setEntity(new InputStreamEntity(new ByteArrayInputStream(body), body.length, null));
+      sendRequestEntity(request);
+      flush();
+    } catch (IOException | HttpException e) {
+      // A server can reject a request without reading all of it, and still sends a response.
+      keepAlive = false;
+    }
+    try {
+      return receive(request);
+    } catch (HttpException e) {
+      throw new IOException("invalid HTTP response: " + e.getMessage(), e);
+    }
   }
 
-  private static HttpResponseReader.ParsedResponse readEarlyResponse(
-      HttpResponseReader reader, IOException writeFailure) throws IOException {
-    try {
-      return new HttpResponseReader.ParsedResponse(reader.read().response(), false);
-    } catch (IOException e) {
-      writeFailure.addSuppressed(e);
-      throw writeFailure;
+  private StreamedResponse receive(ClassicHttpRequest request) throws IOException, HttpException {
+    for (int interimCount = 0; interimCount < MAX_INTERIM_RESPONSES; interimCount++) {
+      ClassicHttpResponse response = receiveResponseHeader();
+      // Skip interim responses such as 100 Continue.
+      if (response.getCode() >= 200) {
+        lastUsedNanos = System.nanoTime();
+        keepAlive &=
+            DefaultConnectionReuseStrategy.INSTANCE.keepAlive(
+                request, response, HttpCoreContext.create());
+        if (!MessageSupport.canResponseHaveBody(request.getMethod(), response)) {
+          return new StreamedResponse(channel, response, InputStream.nullInputStream(), 0);
+        }
+        receiveResponseEntity(response);
+        return new StreamedResponse(
+            channel,
+            response,
+            response.getEntity().getContent(),
+            response.getEntity().getContentLength());
+      }
     }
+    throw new IOException("too many interim responses");
+  }
+
+  boolean isKeptAlive() {
+    return keepAlive;
   }
 
   /** Closes immediately, without a graceful shutdown, and unblocks waiting threads. */
-  void close() {
+  @Override
+  public void close() {
     closeQuietly(channel);
   }
 
-  static void closeQuietly(Channel channel) {
+  static void closeQuietly(SocketChannel channel) {
     try {
       channel.close();
     } catch (IOException e) {

@@ -10,15 +10,18 @@ import java.util.SortedMap;
  * A complete HTTP response.
  *
  * @param headers the headers by lower-case name
- * @param retryAfter the value of the Retry-After header, if present
  */
 @SuppressWarnings(
     "ArrayRecordComponent") // Instances are never compared, and a copy would double the memory.
-public record ClientResponse(
-    int status,
-    SortedMap<String, List<String>> headers,
-    byte[] body,
-    Optional<Duration> retryAfter) {
+public record ClientResponse(int status, SortedMap<String, List<String>> headers, byte[] body) {
+  /** Returns the value of the Retry-After header, if it is a number of seconds. */
+  public Optional<Duration> retryAfter() {
+    return headers.getOrDefault("retry-after", List.of()).stream()
+        .filter(value -> value.matches("[0-9]{1,6}"))
+        .findFirst()
+        .map(value -> Duration.ofSeconds(Long.parseLong(value)));
+  }
+
   /** Returns the content type, or an empty string. */
   public String contentType() {
     return String.join(", ", headers.getOrDefault("content-type", List.of()));

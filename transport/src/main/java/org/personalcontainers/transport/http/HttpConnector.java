@@ -1,16 +1,29 @@
 package org.personalcontainers.transport.http;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
-import org.personalcontainers.transport.acceptor.SocketDeadline;
+import jdk.net.UnixDomainPrincipal;
+import org.personalcontainers.transport.identity.ClusterTls;
+import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Opens connections to one server.
@@ -18,23 +31,68 @@ import org.personalcontainers.transport.acceptor.SocketDeadline;
  * @param endpoint the server's address in error messages
  * @param host the value of the Host header
  */
-record HttpConnector(
-    SocketAddress address, String endpoint, String host, DuplexStream.Opener opener) {
+record HttpConnector(SocketAddress address, String endpoint, String host, Handshake handshake) {
+  /** Identifies the peer of a connected channel. Blocks without a timeout. */
+  interface Handshake {
+    ClientConnection run(SocketChannel channel) throws IOException;
+  }
+
+  static HttpConnector unix(Path socket) {
+    return new HttpConnector(
+        UnixDomainSocketAddress.of(socket),
+        socket.toString(),
+        "localhost",
+        channel -> {
+          UnixDomainPrincipal owner = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
+          return new ClientConnection(
+              channel,
+              new UnixSocketAdapter(channel),
+              new RemotePeer.LocalUser(owner.user().getName(), owner.group().getName()),
+              Optional.empty());
+        });
+  }
+
+  static HttpConnector tls(
+      InetSocketAddress address, Supplier<ClusterTls> identity, ExpectedPeer expected) {
+    String endpoint = address.getHostString() + ":" + address.getPort();
+    return new HttpConnector(
+        address,
+        endpoint,
+        endpoint,
+        channel -> {
+          ClusterTls tls = identity.get();
+          SSLSocket socket =
+              (SSLSocket)
+                  tls.forOneConnection()
+                      .getSocketFactory()
+                      .createSocket(
+                          channel.socket(), address.getHostString(), address.getPort(), true);
+          socket.setEnabledProtocols(new String[] {"TLSv1.3"});
+          socket.startHandshake();
+          RemotePeer peer = tls.peer(socket.getSession());
+          if (!expected.matches(peer)) {
+            throw new UnexpectedPeerException(
+                "unexpected peer at %s: expected %s, found %s"
+                    .formatted(endpoint, expected.describe(), peer.describe()));
+          }
+          return new ClientConnection(
+              channel, socket, peer, Optional.of(ClusterTls.exporter(socket.getSession())));
+        });
+  }
 
   /** Every failure is reported as {@link RequestNotSentException}. */
   ClientConnection open(long deadlineNanos, Duration timeout) throws RequestNotSentException {
     SocketChannel channel = channel();
-    SocketDeadline deadline = SocketDeadline.startNanos(channel, deadlineNanos - System.nanoTime());
-    try (deadline) {
-      ClientConnection connection = connect(channel);
-      deadline.close();
-      if (deadline.isExpired()) {
+    try {
+      ClientConnection connection =
+          ClientConnection.withDeadline(channel, deadlineNanos, () -> connect(channel));
+      if (!channel.isOpen()) {
         throw new ClosedChannelException();
       }
       return connection;
     } catch (IOException e) {
       ClientConnection.closeQuietly(channel);
-      throw toNotSent(e, deadline, timeout);
+      throw toNotSent(e, deadlineNanos - System.nanoTime() <= 0, timeout);
     }
   }
 
@@ -65,12 +123,11 @@ record HttpConnector(
     } catch (IOException e) {
       throw new ConnectFailedException(endpoint, e);
     }
-    return new ClientConnection(channel, opener.open(channel));
+    return handshake.run(channel);
   }
 
-  private RequestNotSentException toNotSent(
-      IOException e, SocketDeadline deadline, Duration timeout) {
-    if (deadline.isExpired()) {
+  private RequestNotSentException toNotSent(IOException e, boolean timedOut, Duration timeout) {
+    if (timedOut) {
       return new RequestNotSentException(
           "cannot connect to "
               + endpoint
@@ -82,5 +139,55 @@ record HttpConnector(
         ? notSent
         : new RequestNotSentException(
             "cannot establish a connection to " + endpoint + ": " + e.getMessage(), e);
+  }
+
+  /**
+   * Presents a Unix channel as the socket that HttpCore requires. A read with a timeout does not
+   * wait at all, which suffices to test an idle connection.
+   */
+  private static final class UnixSocketAdapter extends Socket {
+    private final SocketChannel channel;
+    private int timeoutMillis;
+
+    UnixSocketAdapter(SocketChannel channel) {
+      this.channel = channel;
+    }
+
+    @Override
+    public void setSoTimeout(int millis) {
+      timeoutMillis = millis;
+    }
+
+    @Override
+    public int getSoTimeout() {
+      return timeoutMillis;
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+      return Channels.newOutputStream(channel);
+    }
+
+    @Override
+    public InputStream getInputStream() {
+      return new InputStream() {
+        @Override
+        public int read() throws IOException {
+          byte[] one = new byte[1];
+          return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+          channel.configureBlocking(timeoutMillis == 0);
+          int count = channel.read(ByteBuffer.wrap(target, offset, length));
+          channel.configureBlocking(true);
+          if (count == 0 && length > 0) {
+            throw new SocketTimeoutException();
+          }
+          return count;
+        }
+      };
+    }
   }
 }

@@ -56,13 +56,6 @@ class FuzzTest {
     "PUT /%C3%A4 HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: 0\r\n\r\n"
   };
 
-  private static final String[] RESPONSES = {
-    "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}",
-    "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 204 No\r\n\r\n",
-    "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\n[1,2\r\n3;x=y\r\n,3]\r\n0\r\n\r\n",
-    "HTTP/1.0 500 No\r\n\r\nall that follows"
-  };
-
   @Test
   void fuzzesRequests() {
     fuzz(
@@ -77,19 +70,6 @@ class FuzzTest {
           assertEquals(target, RequestTarget.parse(target.toString()));
           assertTrue(head.length() <= MAX_BYTES);
           in.readExactly(head.length());
-        });
-  }
-
-  @Test
-  void fuzzesResponses() {
-    fuzz(
-        "response",
-        RESPONSES,
-        bytes -> {
-          ConnectionInput in = new ConnectionInput(new ByteArrayInputStream(bytes));
-          ClientResponse response = new HttpResponseReader(in, MAX_BYTES).read().response();
-          assertTrue(response.body().length <= MAX_BYTES);
-          assertTrue(response.status() >= 200 && response.status() < 600);
         });
   }
 

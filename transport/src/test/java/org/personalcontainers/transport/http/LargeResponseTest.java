@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import org.apache.hc.core5.http.message.BasicHttpResponse;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
@@ -46,10 +48,14 @@ class LargeResponseTest {
   @Test
   void allocatesLittleMoreThanResponseSize() throws IOException {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    ConnectionInput in = new ConnectionInput(new ByteArrayInputStream(new byte[LARGE]));
-    long before = threads.getCurrentThreadAllocatedBytes();
-    assertEquals(LARGE, in.readExactly(LARGE).length);
-    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
-    assertTrue(allocated < 1.5 * LARGE, allocated + " bytes");
+    try (SocketChannel unused = SocketChannel.open()) {
+      StreamedResponse response =
+          new StreamedResponse(
+              unused, new BasicHttpResponse(200), new ByteArrayInputStream(new byte[LARGE]), LARGE);
+      long before = threads.getCurrentThreadAllocatedBytes();
+      assertEquals(LARGE, response.readAll(LARGE).body().length);
+      long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+      assertTrue(allocated < 1.5 * LARGE, allocated + " bytes");
+    }
   }
 }

@@ -1,0 +1,127 @@
+package org.personalcontainers.transport.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpResponse;
+
+/**
+ * An HTTP response whose body is read as it arrives. One thread reads. Any thread can close the
+ * response, which makes a blocked read fail; so does interrupting the reader.
+ */
+public final class StreamedResponse implements AutoCloseable {
+  private static final int MAX_LINE_BYTES = 1 << 20;
+
+  /** One large read needs a direct buffer of its size. */
+  private static final int READ_BYTES = 16 * 1024;
+
+  private final SocketChannel channel;
+  private final int status;
+  private final SortedMap<String, List<String>> headers = new TreeMap<>();
+  private final InputStream body;
+  private final long length;
+
+  /**
+   * Creates a response.
+   *
+   * @param length the size of the body, or a negative number if it is unknown
+   */
+  StreamedResponse(SocketChannel channel, HttpResponse head, InputStream body, long length) {
+    this.channel = channel;
+    this.status = head.getCode();
+    this.body = body;
+    this.length = length;
+    for (Header header : head.getHeaders()) {
+      headers
+          .computeIfAbsent(header.getName().toLowerCase(Locale.ROOT), name -> new ArrayList<>(1))
+          .add(header.getValue());
+    }
+  }
+
+  public int status() {
+    return status;
+  }
+
+  /** Returns the headers by lower-case name. */
+  public SortedMap<String, List<String>> headers() {
+    return headers;
+  }
+
+  /** Returns the body, without a timeout or a size limit. Close the response, not the stream. */
+  public InputStream body() {
+    return body;
+  }
+
+  /**
+   * Returns the next UTF-8 line without its line break, or empty at the end of the body.
+   *
+   * @throws java.net.SocketTimeoutException if no line arrives in time; the response is then closed
+   * @throws IOException if the connection is lost or the line is longer than 1 MiB
+   */
+  public Optional<String> readLine(Duration timeout) throws IOException {
+    return ClientConnection.withDeadline(
+        channel, System.nanoTime() + timeout.toNanos(), this::nextLine);
+  }
+
+  private Optional<String> nextLine() throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    int next = body.read();
+    if (next < 0) {
+      return Optional.empty();
+    }
+    for (; next >= 0 && next != '\n'; next = body.read()) {
+      if (line.size() == MAX_LINE_BYTES) {
+        throw new IOException("response has a line longer than " + MAX_LINE_BYTES + " bytes");
+      }
+      line.write(next);
+    }
+    String text = line.toString(StandardCharsets.UTF_8);
+    return Optional.of(text.endsWith("\r") ? text.substring(0, text.length() - 1) : text);
+  }
+
+  /** Reads the whole body, for example that of an error response. */
+  public ClientResponse readAll(int maxBytes, Duration timeout) throws IOException {
+    return ClientConnection.withDeadline(
+        channel, System.nanoTime() + timeout.toNanos(), () -> readAll(maxBytes));
+  }
+
+  ClientResponse readAll(int maxBytes) throws IOException {
+    int limit = (int) Math.min(length < 0 ? maxBytes : length, maxBytes);
+    byte[] bytes = new byte[Math.min(limit, 4096)];
+    int size = 0;
+    while (size < limit && length <= maxBytes) {
+      if (size == bytes.length) {
+        // Both arrays exist during the copy, so the old one must be small when the new one has the
+        // maximum size.
+        bytes = Arrays.copyOf(bytes, size < limit / 8 ? 2 * size : limit);
+      }
+      int count = body.read(bytes, size, Math.min(READ_BYTES, bytes.length - size));
+      if (count < 0) {
+        break;
+      }
+      size += count;
+    }
+    if (length > maxBytes || body.read() >= 0) {
+      throw new IOException("response is larger than " + maxBytes + " bytes");
+    }
+    return new ClientResponse(
+        status, headers, size == bytes.length ? bytes : Arrays.copyOf(bytes, size));
+  }
+
+  /** Closes the connection without reading the rest of the body. */
+  @Override
+  public void close() {
+    ClientConnection.closeQuietly(channel);
+  }
+}
