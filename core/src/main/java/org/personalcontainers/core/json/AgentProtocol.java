@@ -107,7 +107,7 @@ public final class AgentProtocol {
    * unsupported step is reported as unreachable, because the step's locks are unknown.
    */
   public static Observation readObservation(byte[] utf8) {
-    JsonValue json = JsonParser.parse(utf8, JsonLimits.CLUSTER);
+    JsonValue json = JsonText.parse(utf8, JsonLimits.CLUSTER);
     try {
       return (Observation) read(Observations.CODEC, json);
     } catch (UnknownVariantException e) {
@@ -117,7 +117,7 @@ public final class AgentProtocol {
 
   /** Decodes a response like {@link #readObservation}. The fence is always read. */
   public static ObserveResponse readObserveResponse(byte[] utf8) {
-    JsonValue json = JsonParser.parse(utf8, JsonLimits.OBSERVATION);
+    JsonValue json = JsonText.parse(utf8, JsonLimits.OBSERVATION);
     try {
       return (ObserveResponse) read(Responses.CODEC, json);
     } catch (UnknownVariantException e) {
@@ -136,11 +136,11 @@ public final class AgentProtocol {
   }
 
   public static SwarmJoinTokenMessage readSecret(byte[] utf8) {
-    return (SwarmJoinTokenMessage) read(Secrets.CODEC, JsonParser.parse(utf8, JsonLimits.MESSAGE));
+    return (SwarmJoinTokenMessage) read(Secrets.CODEC, JsonText.parse(utf8, JsonLimits.MESSAGE));
   }
 
   public static StepEnvelope readEnvelope(byte[] utf8) {
-    JsonValue json = JsonParser.parse(utf8, JsonLimits.MESSAGE);
+    JsonValue json = JsonText.parse(utf8, JsonLimits.MESSAGE);
     if (!(json instanceof JsonValue.Fields(var fields))) {
       throw TypeCodec.typeMismatch("an object", json).withPathPrefix("$");
     }
@@ -160,7 +160,7 @@ public final class AgentProtocol {
   }
 
   public static StepRequest readRequest(byte[] utf8) {
-    return request(JsonParser.parse(utf8, JsonLimits.MESSAGE));
+    return request(JsonText.parse(utf8, JsonLimits.MESSAGE));
   }
 
   private static StepRequest request(JsonValue json) {
@@ -191,7 +191,7 @@ public final class AgentProtocol {
    * node again.
    */
   public static StepResult readResult(byte[] utf8) {
-    JsonValue json = JsonParser.parse(utf8, JsonLimits.MESSAGE);
+    JsonValue json = JsonText.parse(utf8, JsonLimits.MESSAGE);
     try {
       return (StepResult) read(Results.CODEC, json);
     } catch (UnknownVariantException e) {
@@ -204,11 +204,11 @@ public final class AgentProtocol {
    * none.
    */
   public static Ledger readLedger(byte[] utf8) {
-    return (Ledger) read(Ledgers.CODEC, JsonParser.parse(utf8, JsonLimits.CLUSTER));
+    return (Ledger) read(Ledgers.CODEC, JsonText.parse(utf8, JsonLimits.CLUSTER));
   }
 
   public static ClusterSpec readSpec(byte[] utf8) {
-    return (ClusterSpec) read(Specs.CODEC, JsonParser.parse(utf8, JsonLimits.CLUSTER));
+    return (ClusterSpec) read(Specs.CODEC, JsonText.parse(utf8, JsonLimits.CLUSTER));
   }
 
   private static Object read(TypeCodec codec, JsonValue json) {
@@ -220,6 +220,6 @@ public final class AgentProtocol {
   }
 
   private static byte[] bytes(JsonValue json) {
-    return JsonWriter.compact(json).getBytes(StandardCharsets.UTF_8);
+    return JsonText.compact(json).getBytes(StandardCharsets.UTF_8);
   }
 }

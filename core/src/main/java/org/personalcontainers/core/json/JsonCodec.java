@@ -32,17 +32,22 @@ public final class JsonCodec<T> {
 
   /** Encodes a value. Equal values produce identical bytes. */
   public byte[] write(T value) {
-    return JsonWriter.compact(codec.write(value)).getBytes(StandardCharsets.UTF_8);
+    return JsonText.compact(codec.write(value)).getBytes(StandardCharsets.UTF_8);
   }
 
   /** Encodes a value as indented JSON. */
   public String writePretty(T value) {
-    return JsonWriter.pretty(codec.write(value));
+    return JsonText.pretty(codec.write(value));
+  }
+
+  /** Encodes a value as a tree, for conversion to another format. */
+  public JsonValue toTree(T value) {
+    return codec.write(value);
   }
 
   /** Decodes a value. Throws only {@link DecodeException}, whatever the input is. */
   public T read(byte[] utf8) {
-    JsonValue json = JsonParser.parse(utf8, limits);
+    JsonValue json = JsonText.parse(utf8, limits);
     try {
       return type.cast(codec.read(json));
     } catch (DecodeException e) {

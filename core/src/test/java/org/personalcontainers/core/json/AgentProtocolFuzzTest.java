@@ -41,7 +41,7 @@ class AgentProtocolFuzzTest {
     TypeCodec codec = new CodecFactory().of(message);
     List<byte[]> samples = new ArrayList<>();
     for (long seed = 0; seed < SAMPLES; seed++) {
-      String json = JsonWriter.compact(codec.write(ValueGenerator.edgeCases(seed).of(message)));
+      String json = JsonText.compact(codec.write(ValueGenerator.edgeCases(seed).of(message)));
       samples.add(json.getBytes(StandardCharsets.UTF_8));
     }
     return Fuzzer.of(AgentProtocolFuzzTest.class, name, DecodeException.class)

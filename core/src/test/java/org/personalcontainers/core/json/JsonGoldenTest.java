@@ -50,7 +50,7 @@ class JsonGoldenTest {
 
   private static String sample(Class<?> type, Class<?> leaf) {
     Object value = ValueGenerator.plain(SEED + leaf.getSimpleName().length()).of(leaf);
-    return JsonWriter.pretty(new CodecFactory().of(type).write(value));
+    return JsonText.pretty(new CodecFactory().of(type).write(value));
   }
 
   private static void write(SortedMap<String, String> samples) throws IOException {

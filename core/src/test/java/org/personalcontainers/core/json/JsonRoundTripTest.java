@@ -27,8 +27,8 @@ class JsonRoundTripTest {
   }
 
   private static Object roundTrip(TypeCodec codec, Object value) {
-    byte[] sent = JsonWriter.compact(codec.write(value)).getBytes(StandardCharsets.UTF_8);
-    return codec.read(JsonParser.parse(sent, JsonLimits.CLUSTER));
+    byte[] sent = JsonText.compact(codec.write(value)).getBytes(StandardCharsets.UTF_8);
+    return codec.read(JsonText.parse(sent, JsonLimits.CLUSTER));
   }
 
   @Property(tries = 60)
@@ -50,8 +50,8 @@ class JsonRoundTripTest {
   void prettyOutputParsesToSameJson(@ForAll long seed) {
     JsonValue json =
         CODECS.of(Observation.class).write(ValueGenerator.edgeCases(seed).of(Observation.class));
-    byte[] printed = JsonWriter.pretty(json).getBytes(StandardCharsets.UTF_8);
-    assertEquals(json, JsonParser.parse(printed, JsonLimits.CLUSTER));
+    byte[] printed = JsonText.pretty(json).getBytes(StandardCharsets.UTF_8);
+    assertEquals(json, JsonText.parse(printed, JsonLimits.CLUSTER));
   }
 
   @Test

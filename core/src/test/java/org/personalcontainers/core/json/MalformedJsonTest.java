@@ -74,38 +74,38 @@ class MalformedJsonTest {
         "\"a\nb\"",
         "\ufeff1",
         "\"\\u٠٠٠٠\"",
+        "\"\\u\u0130\u0130\u0130\u0130\"",
         "// a\n1",
         "True"
       })
   void rejectsInvalidJson(String text) {
-    assertThrows(DecodeException.class, () -> JsonParser.parse(utf8(text), SMALL));
+    assertThrows(DecodeException.class, () -> JsonText.parse(utf8(text), SMALL));
   }
 
   @Test
   void rejectsDuplicateKey() {
     DecodeException error =
         assertThrows(
-            DecodeException.class,
-            () -> JsonParser.parse(utf8("{\"a\":1,\"b\":2,\"a\":1}"), SMALL));
+            DecodeException.class, () -> JsonText.parse(utf8("{\"a\":1,\"b\":2,\"a\":1}"), SMALL));
     assertEquals("character 14: duplicate key", error.getMessage());
   }
 
   @Test
   void rejectsInvalidUtf8() {
     byte[] bytes = {'"', (byte) 0xc3, '"'};
-    assertThrows(DecodeException.class, () -> JsonParser.parse(bytes, SMALL));
+    assertThrows(DecodeException.class, () -> JsonText.parse(bytes, SMALL));
   }
 
   @Test
   void enforcesDepthSizeAndValueLimits() {
-    JsonParser.parse(utf8("[[[[]]]]"), SMALL);
-    assertThrows(DecodeException.class, () -> JsonParser.parse(utf8("[[[[[]]]]]"), SMALL));
-    JsonParser.parse(utf8("\"" + "x".repeat(998) + "\""), SMALL);
+    JsonText.parse(utf8("[[[[]]]]"), SMALL);
+    assertThrows(DecodeException.class, () -> JsonText.parse(utf8("[[[[[]]]]]"), SMALL));
+    JsonText.parse(utf8("\"" + "x".repeat(998) + "\""), SMALL);
     assertThrows(
-        DecodeException.class, () -> JsonParser.parse(utf8("\"" + "x".repeat(999) + "\""), SMALL));
-    JsonParser.parse(utf8("[1" + ",1".repeat(18) + "]"), SMALL);
+        DecodeException.class, () -> JsonText.parse(utf8("\"" + "x".repeat(999) + "\""), SMALL));
+    JsonText.parse(utf8("[1" + ",1".repeat(18) + "]"), SMALL);
     assertThrows(
-        DecodeException.class, () -> JsonParser.parse(utf8("[1" + ",1".repeat(19) + "]"), SMALL));
+        DecodeException.class, () -> JsonText.parse(utf8("[1" + ",1".repeat(19) + "]"), SMALL));
   }
 
   @ParameterizedTest
@@ -162,7 +162,7 @@ class MalformedJsonTest {
     Random random = new Random(seed);
     for (Class<?> message : SerializedTypes.MESSAGES) {
       JsonValue json = CODECS.of(message).write(ValueGenerator.edgeCases(seed).of(message));
-      decodeOrReject(utf8(JsonWriter.compact(withRandomValues(json, random))));
+      decodeOrReject(utf8(JsonText.compact(withRandomValues(json, random))));
     }
   }
 

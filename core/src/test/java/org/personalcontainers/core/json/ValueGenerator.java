@@ -118,6 +118,8 @@ final class ValueGenerator {
   private Map<Object, Object> map(Type key, Type value) {
     TreeMap<Object, Object> map = new TreeMap<>();
     randomList(key).forEach(each -> map.put(each, of(value)));
+    // JSON keys must be valid Unicode.
+    map.keySet().removeIf(each -> !StandardCharsets.UTF_8.newEncoder().canEncode(each.toString()));
     return map;
   }
 
