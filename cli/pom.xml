@@ -17,7 +17,8 @@
     <picocli.sources>${project.build.directory}/picocli-sources</picocli.sources>
     <deb>${project.build.directory}/deb</deb>
     <deb.package>pcctl</deb.package>
-    <deb.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xlog:disable -Xlog:all=warning:stderr</deb.flags>
+    <!-- Without useNativeAccessorOnly, reflection generates classes at each start that no AOT cache holds. -->
+    <deb.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true -Xlog:disable -Xlog:all=warning:stderr</deb.flags>
   </properties>
 
   <dependencies>

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
+import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.json.JsonCodec;
 
 /**
  * The training run that the package's postinst script executes to build the AOT caches of pcctl.
@@ -23,7 +25,6 @@ final class CliAotTraining {
           "versoin",
           "version",
           "version --output json",
-          "version --output yaml",
           "version --help",
           "version --outptu json",
           "cluster --help",
@@ -73,7 +74,12 @@ final class CliAotTraining {
   /** Takes three arguments: the command set to run, a valid cluster.yml and an invalid one. */
   public static void main(String[] args) throws IOException {
     switch (args[0]) {
-      case "common" -> run(COMMON_COMMANDS, args);
+      case "common" -> {
+        run(COMMON_COMMANDS, args);
+        // No manager responds in this run, so the commands do not load the JSON parser.
+        JsonCodec<NodeList> codec = JsonCodec.of(NodeList.class);
+        codec.read(codec.write(new NodeList(List.of(), List.of())));
+      }
       case "stacks" -> runStackCommands();
       default -> run(SPEC_COMMANDS, args);
     }

@@ -27,7 +27,7 @@ final class VersionCommandTest {
         "{\n  \"pcctl\": \"" + VersionCommand.NUMBER + "\",\n  \"java\": \"" + JAVA + "\"\n}\n",
         CliResult.run("version", "--output", "json").out());
     assertEquals(
-        "pcctl: \"" + VersionCommand.NUMBER + "\"\njava: \"" + JAVA + "\"\n",
+        "pcctl: " + VersionCommand.NUMBER + "\njava: " + JAVA + "\n",
         CliResult.run("version", "-o", "yaml").out());
   }
 

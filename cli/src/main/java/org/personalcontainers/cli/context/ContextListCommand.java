@@ -11,11 +11,11 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
-import org.personalcontainers.cli.output.JsonPrinter;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.OutputValue;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.output.YamlOutputPrinter;
+import org.personalcontainers.core.json.JsonText;
+import org.personalcontainers.core.json.JsonValue;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -49,7 +49,7 @@ final class ContextListCommand implements CliCommand {
     ContextStore contexts = ContextStore.of(console.environment());
     switch (format) {
       case TABLE -> table(contexts).print(console.out());
-      case JSON -> console.out().print(JsonPrinter.format(data(contexts)) + "\n");
+      case JSON -> console.out().print(JsonText.pretty(data(contexts)));
       case YAML -> console.out().print(YamlOutputPrinter.format(data(contexts)));
     }
     return ExitCode.SUCCESS;
@@ -66,14 +66,12 @@ final class ContextListCommand implements CliCommand {
     return new TextTable(rows);
   }
 
-  private static OutputValue data(ContextStore contexts) {
-    SequencedMap<String, OutputValue> all = new LinkedHashMap<>();
-    contexts
-        .current()
-        .ifPresent(context -> all.put("current", new OutputValue.Text(context.name())));
+  private static JsonValue data(ContextStore contexts) {
+    SequencedMap<String, Object> all = new LinkedHashMap<>();
+    contexts.current().ifPresent(context -> all.put("current", context.name()));
     SequencedMap<String, String> urls = new LinkedHashMap<>();
     contexts.all().forEach(context -> urls.put(context.name(), context.url()));
-    all.put("contexts", OutputValue.Fields.ofTexts(urls));
-    return new OutputValue.Fields(all);
+    all.put("contexts", urls);
+    return JsonValue.of(all);
   }
 }

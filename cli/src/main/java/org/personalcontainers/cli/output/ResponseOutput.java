@@ -1,7 +1,6 @@
 package org.personalcontainers.cli.output;
 
 import java.io.PrintStream;
-import java.io.StringReader;
 import java.util.List;
 import org.personalcontainers.core.json.JsonCodec;
 
@@ -18,9 +17,8 @@ public record ResponseOutput<T>(JsonCodec<T> codec, T value, List<TextTable> tab
   public void print(PrintStream out, OutputFormat format) {
     switch (format) {
       case TABLE -> printTables(out);
-      case JSON -> out.print(json() + "\n");
-      case YAML ->
-          out.print(YamlOutputPrinter.format(OutputValueParser.parse(new StringReader(json()))));
+      case JSON -> out.print(codec.writePretty(value));
+      case YAML -> out.print(YamlOutputPrinter.format(codec.toTree(value)));
     }
   }
 
@@ -30,10 +28,6 @@ public record ResponseOutput<T>(JsonCodec<T> codec, T value, List<TextTable> tab
       out.print("---\n");
     }
     print(out, format);
-  }
-
-  private String json() {
-    return codec.writePretty(value).strip();
   }
 
   private void printTables(PrintStream out) {

@@ -1,77 +1,41 @@
 package org.personalcontainers.cli.output;
 
-import java.util.List;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.personalcontainers.core.json.JsonValue;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
 
-/** Formats data as YAML that any YAML 1.2 parser reads back unchanged. */
+/** Formats JSON data as YAML. */
 public final class YamlOutputPrinter {
-  /** Matches keys and values that need no quotes. */
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z_/][A-Za-z0-9_./-]*");
-
-  private static final Pattern RESERVED_WORD =
-      Pattern.compile("(?i)true|false|null|yes|no|on|off|[yn~]");
-
-  private final StringBuilder output = new StringBuilder();
-
   private YamlOutputPrinter() {}
 
-  public static String format(OutputValue value) {
-    YamlOutputPrinter yaml = new YamlOutputPrinter();
-    yaml.write(value, "");
-    return yaml.output.toString();
+  public static String format(JsonValue json) {
+    DumperOptions options = new DumperOptions();
+    options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+    options.setIndicatorIndent(2);
+    options.setIndentWithIndicator(true);
+    options.setSplitLines(false);
+    options.setDereferenceAliases(true);
+    options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+    return new Yaml(options).dump(toJava(json));
   }
 
-  private void write(OutputValue value, String indent) {
-    switch (value) {
-      case OutputValue.Fields fields when !fields.byName().isEmpty() -> fields(fields, indent);
-      case OutputValue.Items items when !items.items().isEmpty() -> items(items.items(), indent);
-      case OutputValue.Fields empty -> output.append(indent).append("{}\n");
-      case OutputValue.Items empty -> output.append(indent).append("[]\n");
-      case OutputValue.Text(String text) -> output.append(indent).append(scalar(text)).append('\n');
-      case OutputValue.Literal(String text) -> output.append(indent).append(text).append('\n');
-    }
-  }
-
-  private void fields(OutputValue.Fields fields, String indent) {
-    for (Map.Entry<String, OutputValue> field : fields.byName().entrySet()) {
-      output.append(indent).append(scalar(field.getKey())).append(':');
-      writeNested(field.getValue(), indent + "  ");
-    }
-  }
-
-  private void items(List<OutputValue> items, String indent) {
-    for (OutputValue item : items) {
-      output.append(indent).append('-');
-      int start = output.length();
-      writeNested(item, indent + "  ");
-      if (output.charAt(start) == '\n') {
-        // The first line of a block follows the hyphen.
-        output.delete(start, start + 1 + indent.length() + 2).insert(start, ' ');
+  private static @Nullable Object toJava(JsonValue json) {
+    return switch (json) {
+      case JsonValue.Text(String text) -> text;
+      case JsonValue.Int(long number) -> number;
+      case JsonValue.Decimal(String number) -> new BigDecimal(number);
+      case JsonValue.Bool(boolean bool) -> bool;
+      case JsonValue.Null _ -> null;
+      case JsonValue.Items(var items) -> items.stream().map(YamlOutputPrinter::toJava).toList();
+      case JsonValue.Fields(var fields) -> {
+        Map<String, @Nullable Object> map = new LinkedHashMap<>();
+        fields.forEach((name, field) -> map.put(name, toJava(field)));
+        yield map;
       }
-    }
-  }
-
-  private void writeNested(OutputValue value, String indent) {
-    if (isBlock(value)) {
-      output.append('\n');
-      write(value, indent);
-    } else {
-      write(value, " ");
-    }
-  }
-
-  private static boolean isBlock(OutputValue value) {
-    return switch (value) {
-      case OutputValue.Fields fields -> !fields.byName().isEmpty();
-      case OutputValue.Items items -> !items.items().isEmpty();
-      case OutputValue.Text text -> false;
-      case OutputValue.Literal literal -> false;
     };
-  }
-
-  private static String scalar(String text) {
-    boolean plain = PLAIN.matcher(text).matches() && !RESERVED_WORD.matcher(text).matches();
-    return plain ? text : JsonPrinter.quoted(text);
   }
 }
