@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import org.personalcontainers.core.api.TraceEvents;
+import org.personalcontainers.core.json.JsonCodec;
 
 /**
  * Writes bootstrap runs in the trace event format for Perfetto and browsers, with one process per
@@ -25,7 +27,7 @@ final class BenchTraceWriter {
   }
 
   static String text(Map<String, List<BootstrapRun>> runs) {
-    List<String> events = new ArrayList<>();
+    List<TraceEvents.Event> events = new ArrayList<>();
     int process = 0;
     for (Map.Entry<String, List<BootstrapRun>> method : runs.entrySet()) {
       for (BootstrapRun run : method.getValue()) {
@@ -38,22 +40,18 @@ final class BenchTraceWriter {
         }
       }
     }
-    return "{\"traceEvents\": [\n" + String.join(",\n", events) + "\n]}\n";
+    return JsonCodec.large(TraceEvents.class).writePretty(new TraceEvents(events));
   }
 
-  private static String processNameEvent(int process, String method) {
-    return "{\"ph\": \"M\", \"name\": \"process_name\", \"pid\": %d, \"args\": {\"name\": \"%s\"}}"
-        .formatted(process, method);
+  private static TraceEvents.Event processNameEvent(int process, String method) {
+    return new TraceEvents.Event(
+        "M", "process_name", "", process, 0, 0, 0, new TreeMap<>(Map.of("name", method)));
   }
 
-  private static String event(int process, int thread, TimedStep step) {
-    return String.format(
-        Locale.ROOT,
-        "{\"ph\": \"X\", \"name\": \"%s\", \"pid\": %d, \"tid\": %d, \"ts\": %.0f, \"dur\": %.0f}",
-        step.name().replace("\\", "\\\\").replace("\"", "\\\""),
-        process,
-        thread,
-        step.start() * 1000,
-        step.milliseconds() * 1000);
+  private static TraceEvents.Event event(int process, int thread, TimedStep step) {
+    long start = Math.round(step.start() * 1000);
+    long duration = Math.round(step.milliseconds() * 1000);
+    return new TraceEvents.Event(
+        "X", step.name(), "", process, thread, start, duration, new TreeMap<>());
   }
 }

@@ -1,12 +1,12 @@
 package org.personalcontainers.lab.image;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.HostCommand;
@@ -95,12 +95,12 @@ record GoToolchain(Path program) {
   }
 
   static String field(String json, String name) {
-    Matcher matcher = Pattern.compile('"' + name + "\": *\"([^\"]*)\"").matcher(json);
-    if (!matcher.find()) {
+    try {
+      return new ObjectMapper().readTree(json).required(name).asText();
+    } catch (JsonProcessingException | IllegalArgumentException e) {
       throw new LabException(
           "field " + name + " is missing from the output of go mod download: " + json);
     }
-    return matcher.group(1);
   }
 
   /** Ignores the user's Go flags and workspace. */

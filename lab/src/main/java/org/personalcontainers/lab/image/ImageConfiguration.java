@@ -1,7 +1,8 @@
 package org.personalcontainers.lab.image;
 
-import java.util.List;
-import java.util.stream.Collectors;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** The JSON configuration and manifest of an image. */
 record ImageConfiguration(ImageRecipe recipe, CpuArchitecture architecture, Sha256 layer) {
@@ -17,59 +18,36 @@ record ImageConfiguration(ImageRecipe recipe, CpuArchitecture architecture, Sha2
   }
 
   String json() {
-    return """
-    {"architecture":%s,"os":"linux","created":%s,"config":%s,\
-    "rootfs":{"type":"layers","diff_ids":%s},"history":[{"created":%s,"created_by":%s}]}
-    """
-        .formatted(
-            jsonString(architecture.toString()),
-            jsonString(CREATED),
-            containerConfig(recipe.start()),
-            jsonArray(List.of("sha256:" + layer.hex())),
-            jsonString(CREATED),
-            jsonString("Personal Containers lab: " + recipe.describeSources()));
+    ObjectNode image = JsonNodeFactory.instance.objectNode();
+    image.put("architecture", architecture.toString()).put("os", "linux").put("created", CREATED);
+    addContainerConfig(image.putObject("config"), recipe.start());
+    image
+        .putObject("rootfs")
+        .put("type", "layers")
+        .putArray("diff_ids")
+        .add("sha256:" + layer.hex());
+    image
+        .putArray("history")
+        .addObject()
+        .put("created", CREATED)
+        .put("created_by", "Personal Containers lab: " + recipe.describeSources());
+    return image + "\n";
   }
 
   String manifest(String layerFile) {
-    return """
-    [{"Config":%s,"RepoTags":%s,"Layers":%s}]
-    """
-        .formatted(
-            jsonString(file()),
-            jsonArray(List.of(recipe.name().toString())),
-            jsonArray(List.of(layerFile)));
+    ArrayNode manifest = JsonNodeFactory.instance.arrayNode();
+    ObjectNode image = manifest.addObject().put("Config", file());
+    image.putArray("RepoTags").add(recipe.name().toString());
+    image.putArray("Layers").add(layerFile);
+    return manifest + "\n";
   }
 
-  private static String containerConfig(ContainerDefaults defaults) {
-    return """
-    {"Entrypoint":%s,"Cmd":%s,"Env":%s,"ExposedPorts":%s,"Volumes":%s,"User":%s,"WorkingDir":%s}\
-    """
-        .formatted(
-            jsonArray(defaults.entrypoint()),
-            jsonArray(defaults.command()),
-            jsonArray(List.of(PATH)),
-            jsonKeySet(defaults.ports()),
-            jsonKeySet(defaults.volumes()),
-            jsonString(defaults.user()),
-            jsonString(defaults.directory()));
-  }
-
-  private static String jsonArray(List<String> all) {
-    return all.stream()
-        .map(ImageConfiguration::jsonString)
-        .collect(Collectors.joining(",", "[", "]"));
-  }
-
-  private static String jsonKeySet(List<String> all) {
-    return all.stream()
-        .map(key -> jsonString(key) + ":{}")
-        .collect(Collectors.joining(",", "{", "}"));
-  }
-
-  static String jsonString(String value) {
-    if (value.chars().anyMatch(character -> character < ' ')) {
-      throw new IllegalArgumentException("value contains control characters: " + value);
-    }
-    return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  private static void addContainerConfig(ObjectNode config, ContainerDefaults defaults) {
+    defaults.entrypoint().forEach(config.putArray("Entrypoint")::add);
+    defaults.command().forEach(config.putArray("Cmd")::add);
+    config.putArray("Env").add(PATH);
+    defaults.ports().forEach(config.putObject("ExposedPorts")::putObject);
+    defaults.volumes().forEach(config.putObject("Volumes")::putObject);
+    config.put("User", defaults.user()).put("WorkingDir", defaults.directory());
   }
 }

@@ -60,7 +60,9 @@ class BootstrapReportTest {
     String text = BenchTraceWriter.text(Map.of("reference", List.of(ONE)));
 
     assertTrue(
-        text.contains("\"name\": \"start\", \"pid\": 1, \"tid\": 2, \"ts\": 10000, \"dur\": 20000"),
+        text.replaceAll("\\s", "")
+            .contains(
+                "\"name\":\"start\",\"cat\":\"\",\"pid\":1,\"tid\":2,\"ts\":10000,\"dur\":20000"),
         text);
   }
 

@@ -100,7 +100,6 @@ class LocalImageBuilderTest {
 
   private static String configuration(Path unpacked) throws Exception {
     String manifest = Files.readString(unpacked.resolve("manifest.json"));
-    return Files.readString(
-        unpacked.resolve(GoToolchain.field("{" + manifest.substring(2), "Config")));
+    return Files.readString(unpacked.resolve(GoToolchain.field(manifest.substring(1), "Config")));
   }
 }

@@ -29,7 +29,7 @@ class PackageDownloadTest {
 
   @Test
   void parsesFieldsOfGoOutput() {
-    String json = "{\n\t\"Dir\": \"/somewhere/else\",\n\t\"Sum\": \"h1:abc=\",\n}";
+    String json = "{\n\t\"Dir\": \"/somewhere/else\",\n\t\"Sum\": \"h1:abc=\"\n}";
     assertEquals("/somewhere/else", GoToolchain.field(json, "Dir"));
     assertEquals("h1:abc=", GoToolchain.field(json, "Sum"));
     assertThrows(LabException.class, () -> GoToolchain.field(json, "Zip"));

@@ -1,19 +1,18 @@
 package org.personalcontainers.manager.store.atomix;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.StoredDocument;
 
@@ -32,17 +31,18 @@ final class DocumentExporter implements AutoCloseable {
 
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
   private static final String EXTENSION = ".json";
-  private static final Pattern HEADER = Pattern.compile("\\{\"index\":(\\d+)");
-  private static final Pattern ENTRY =
-      Pattern.compile("^\"([A-Za-z0-9._/-]+)\":\\d+", Pattern.MULTILINE);
+  private static final JsonCodec<ExportIndex> CODEC = JsonCodec.large(ExportIndex.class);
+
+  /** The position in the log that was exported, and the revision of each document. */
+  public record ExportIndex(long index, long term, SortedMap<String, Long> documents) {}
 
   private final Path directory;
   private final Thread thread;
   private volatile StoreStateMachine.Applied newest = StoreStateMachine.Applied.INITIAL;
   private volatile boolean closed;
 
-  /** The index entries whose files are up to date. */
-  private Set<String> exportedEntries = Set.of();
+  /** The revisions of the documents whose files are up to date. */
+  private SortedMap<String, Long> exportedRevisions = new TreeMap<>();
 
   DocumentExporter(Path directory) throws IOException {
     this.directory = AtomicFiles.createDirectory(directory);
@@ -75,47 +75,37 @@ final class DocumentExporter implements AutoCloseable {
     }
   }
 
+  /**
+   * An older state never overwrites what a previous run exported: if quorum is lost, this member
+   * may never apply those entries again.
+   */
   private void exportAll() throws IOException {
-    String index = readIndexFile();
-    long exported = exportedIndex(index);
-    exportedEntries = existingEntries(index);
+    ExportIndex exported = readIndex();
+    exportedRevisions = new TreeMap<>(exported.documents());
+    exportedRevisions.keySet().removeIf(name -> !Files.exists(file(name)));
     while (!closed) {
       StoreStateMachine.Applied applied = newest;
-      if (applied.index() >= exported) {
+      if (applied.index() >= exported.index()) {
         write(applied);
       }
       LockSupport.park(this);
     }
   }
 
-  /**
-   * Returns the index that a previous run exported. An older state never overwrites it: if quorum
-   * is lost, this member may never apply those entries again.
-   */
-  private static long exportedIndex(String index) {
-    Matcher header = HEADER.matcher(index);
-    return header.lookingAt() ? Long.parseLong(header.group(1)) : 1;
-  }
-
-  /** Every byte is valid in this encoding, so a corrupt byte affects only its own line. */
-  private String readIndexFile() throws IOException {
-    Path index = directory.resolve(INDEX);
-    return Files.exists(index) ? Files.readString(index, StandardCharsets.ISO_8859_1) : "";
-  }
-
-  private Set<String> existingEntries(String index) {
-    return ENTRY
-        .matcher(index)
-        .results()
-        .filter(entry -> Files.exists(file(entry.group(1))))
-        .map(MatchResult::group)
-        .collect(Collectors.toSet());
+  /** If the index is missing or corrupt, everything is exported again. */
+  private ExportIndex readIndex() throws IOException {
+    try {
+      return CODEC.read(Files.readAllBytes(directory.resolve(INDEX)));
+    } catch (NoSuchFileException | DecodeException e) {
+      return new ExportIndex(1, 0, new TreeMap<>());
+    }
   }
 
   private void write(StoreStateMachine.Applied applied) throws IOException {
     DocumentSet documents = applied.state().documents();
-    Set<String> entries = entries(documents);
-    if (!entries.equals(exportedEntries)) {
+    SortedMap<String, Long> revisions = new TreeMap<>();
+    documents.all().forEach((name, document) -> revisions.put(name.value(), document.revision()));
+    if (!revisions.equals(exportedRevisions)) {
       for (StoredDocument document : documents.all().values()) {
         if (closed) {
           return;
@@ -123,26 +113,17 @@ final class DocumentExporter implements AutoCloseable {
         write(document);
       }
       deleteAllExcept(documents);
-      String index = formatIndex(applied, entries);
-      AtomicFiles.write(directory.resolve(INDEX), index.getBytes(StandardCharsets.UTF_8));
-      exportedEntries = entries;
+      ExportIndex index = new ExportIndex(applied.index(), applied.term(), revisions);
+      AtomicFiles.write(directory.resolve(INDEX), CODEC.write(index));
+      exportedRevisions = revisions;
     }
   }
 
   private void write(StoredDocument document) throws IOException {
-    if (!exportedEntries.contains(entry(document))) {
-      AtomicFiles.write(file(document.name().value()), document.content().bytes());
+    String name = document.name().value();
+    if (exportedRevisions.getOrDefault(name, -1L) != document.revision()) {
+      AtomicFiles.write(file(name), document.content().bytes());
     }
-  }
-
-  private static Set<String> entries(DocumentSet documents) {
-    Set<String> entries = new LinkedHashSet<>();
-    documents.all().values().forEach(document -> entries.add(entry(document)));
-    return entries;
-  }
-
-  private static String entry(StoredDocument document) {
-    return "\"" + document.name() + "\":" + document.revision();
   }
 
   /** Replaces slashes with tildes, which document names cannot contain. */
@@ -161,11 +142,6 @@ final class DocumentExporter implements AutoCloseable {
         }
       }
     }
-  }
-
-  private static String formatIndex(StoreStateMachine.Applied applied, Set<String> entries) {
-    String header = "{\"index\":" + applied.index() + ",\"term\":" + applied.term();
-    return header + ",\"documents\":{\n" + String.join(",\n", entries) + "}}\n";
   }
 
   @Override
