@@ -13,6 +13,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.http.RequestTarget;
@@ -58,14 +59,14 @@ final class EventsCommand implements ApiGetCommand<EventList> {
 
   @Override
   public List<TextTable> tables(EventList response) {
-    return List.of(new TextTable(response.events().stream().map(EventsCommand::row).toList()));
+    return List.of(new TextTable(response.all().stream().map(EventsCommand::row).toList()));
   }
 
-  private static List<String> row(EventList.Event event) {
+  private static List<String> row(ClusterEvent event) {
     return List.of(
-        event.at().truncatedTo(ChronoUnit.SECONDS).toString(),
-        event.node().map(Object::toString).orElse("cluster"),
-        event.text());
+        event.time().truncatedTo(ChronoUnit.SECONDS).toString(),
+        event.subject().toString(),
+        event.message());
   }
 
   @Override

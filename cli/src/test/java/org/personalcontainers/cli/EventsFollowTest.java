@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.yaml.snakeyaml.Yaml;
@@ -22,9 +25,17 @@ final class EventsFollowTest {
   @TempDir private Path directory = Path.of("");
 
   private static ServerResponse event(long number, String text) {
-    EventList.Event event = new EventList.Event(number, Instant.EPOCH, Optional.empty(), text);
+    ClusterEvent event =
+        new ClusterEvent(
+            number,
+            Instant.EPOCH,
+            EventType.SPEC_CHANGED,
+            ClusterEvent.Severity.INFO,
+            EventSubject.CLUSTER,
+            Optional.empty(),
+            text);
     return ServerResponse.json(
-        JsonCodec.of(EventList.class).write(new EventList(number, List.of(event))));
+        JsonCodec.of(EventList.class).write(new EventList(number, List.of(event), List.of())));
   }
 
   @Test

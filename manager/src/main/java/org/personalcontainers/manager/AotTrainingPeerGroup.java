@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.EventLog;
 import org.personalcontainers.manager.encryption.EncryptionKeyHolder;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.peer.PeerConfig;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.peer.jgroups.JGroupsPeerGroup;
@@ -62,9 +62,7 @@ final class AotTrainingPeerGroup implements AutoCloseable {
                     peerConfig.tls().context(Set.of(CertificateRole.MANAGER)),
                     listener),
             line -> {});
-    PeerService peers = PeerService.start(node, dependencies, () -> Optional.of(config));
-    eventLog.recordLocal("AOT training run");
-    return peers;
+    return PeerService.start(node, dependencies, () -> Optional.of(config));
   }
 
   private ClusterTls issueIdentity(NodeName node) {

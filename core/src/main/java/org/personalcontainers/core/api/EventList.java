@@ -1,25 +1,23 @@
 package org.personalcontainers.core.api;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
+import java.util.stream.Stream;
 
 /**
- * The most recent events, oldest first.
+ * Events, oldest first.
  *
- * @param last the event number to continue from in the next request
+ * @param last the value of {@code after} for the next request
+ * @param pending events that the responding manager has not been able to store yet, for example
+ *     because there is no quorum; they appear in {@code events} later
  */
-public record EventList(long last, List<Event> events) {
-  /** The prefix of events that report a planner bug. Cluster tests fail if one occurs. */
-  public static final String INVALID_PLAN = "the plan violates the planner's invariants";
-
-  /** The prefix of events that report a node whose disk was restored from an old image. */
-  public static final String DISK_ROLLBACK = "disk rollback detected";
-
+public record EventList(long last, List<ClusterEvent> events, List<ClusterEvent> pending) {
   public EventList {
     events = List.copyOf(events);
+    pending = List.copyOf(pending);
   }
 
-  public record Event(long number, Instant at, Optional<NodeName> node, String text) {}
+  /** Returns the stored events, followed by the pending ones. */
+  public List<ClusterEvent> all() {
+    return Stream.concat(events.stream(), pending.stream()).toList();
+  }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -130,7 +129,7 @@ final class ConvergenceCheck {
         .run("pcctl", "events")
         .out()
         .lines()
-        .filter(event -> event.contains(EventList.INVALID_PLAN))
+        .filter(event -> event.contains("violates the planner's invariants"))
         .forEach(event -> problems.add("a plan violated a safety rule: " + event));
   }
 

@@ -1,8 +1,9 @@
 package org.personalcontainers.lab.drill;
 
 import java.util.List;
+import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventSubject;
 
 /**
  * A point in a bootstrap at which a fault is injected.
@@ -41,7 +42,7 @@ record BootstrapFaultPoint(String step, Phase phase, StepOwner owner) {
     return withoutNode(step).equals(JOINED);
   }
 
-  boolean isReported(List<EventList.Event> events) {
+  boolean isReported(List<ClusterEvent> events) {
     return events.stream().map(BootstrapFaultPoint::stepOf).anyMatch(this::matches);
   }
 
@@ -56,9 +57,10 @@ record BootstrapFaultPoint(String step, Phase phase, StepOwner owner) {
   }
 
   /** An event's text may or may not start with the node name. */
-  private static String stepOf(EventList.Event event) {
-    String prefix = event.node().map(node -> node + ": ").orElse("");
-    return event.text().startsWith(prefix) ? event.text() : prefix + event.text();
+  private static String stepOf(ClusterEvent event) {
+    String prefix =
+        event.subject().kind() == EventSubject.Kind.NODE ? event.subject().name() + ": " : "";
+    return event.message().startsWith(prefix) ? event.message() : prefix + event.message();
   }
 
   boolean isRunning(ClusterStatus status) {

@@ -78,7 +78,7 @@ final class BootstrapMonitor implements AutoCloseable {
       if (response.isPresent()) {
         clusterCreated.countDown();
         last = response.get().last();
-        signalIf(point.isReported(response.get().events()));
+        signalIf(point.isReported(response.get().all()));
       }
     }
   }

@@ -74,7 +74,9 @@ final class DrillContext {
     String json = node.output("pcctl", "events", "--output", "json");
     EventList events = JsonCodec.of(EventList.class).read(json.getBytes(StandardCharsets.UTF_8));
     return new EventList(
-        events.last(), events.events().stream().filter(event -> event.number() > after).toList());
+        events.last(),
+        events.events().stream().filter(event -> event.id() > after).toList(),
+        events.pending());
   }
 
   /** Returns any running node. */

@@ -3,7 +3,8 @@ package org.personalcontainers.lab.drill;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.ClusterEvent;
+import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.cluster.RaftMemberView;
 import org.personalcontainers.lab.real.RealNode;
@@ -35,7 +36,7 @@ final class LostManagerDrill implements Drill {
     awaitRaftMembers(context);
     CounterWriter specWriter = CounterWriter.ofSpec(leader);
     specWriter.awaitWrites();
-    long after = ManagerProbe.events(leader).getLast().number();
+    long after = ManagerProbe.events(leader).getLast().id();
     long startNanos = System.nanoTime();
     lost.shell(WIPE_MANAGER);
     context.await(
@@ -64,9 +65,9 @@ final class LostManagerDrill implements Drill {
   private static boolean isReplaced(RealNode leader, NodeName node, long after) {
     List<String> texts =
         ManagerProbe.events(leader).stream()
-            .filter(event -> event.number() > after)
-            .filter(event -> event.node().filter(node::equals).isPresent())
-            .map(EventList.Event::text)
+            .filter(event -> event.id() > after)
+            .filter(event -> event.subject().equals(EventSubject.node(node)))
+            .map(ClusterEvent::message)
             .toList();
     return texts.stream().anyMatch(text -> text.startsWith("manager left the Raft group (member "))
         && texts.contains("manager joined the Raft group");

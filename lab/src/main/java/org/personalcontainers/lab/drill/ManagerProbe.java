@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.agent.server.AgentInfo;
+import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.EventList;
@@ -68,9 +69,9 @@ record ManagerProbe(DrillContext context) {
     return DaemonSocket.MANAGER.get(node, "/v1/status", JsonCodec.of(ClusterStatus.class));
   }
 
-  static List<EventList.Event> events(RealNode node) {
+  static List<ClusterEvent> events(RealNode node) {
     return DaemonSocket.MANAGER
-        .get(node, "/v1/events", JsonCodec.of(EventList.class))
+        .get(node, "/v1/events", JsonCodec.large(EventList.class))
         .map(EventList::events)
         .orElse(List.of());
   }

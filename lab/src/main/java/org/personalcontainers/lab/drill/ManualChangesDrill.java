@@ -116,7 +116,7 @@ final class ManualChangesDrill implements Drill {
   }
 
   private static boolean hasEvent(DrillContext context, Change change, long after) {
-    return context.events(after).events().stream()
-        .anyMatch(event -> event.text().contains(change.eventText()));
+    return context.events(after).all().stream()
+        .anyMatch(event -> event.message().contains(change.eventText()));
   }
 }

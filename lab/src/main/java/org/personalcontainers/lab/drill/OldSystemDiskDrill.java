@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.ClusterEvent;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
@@ -34,9 +36,9 @@ final class OldSystemDiskDrill implements Drill {
         Pattern.compile("\\bset labels of pi3 to (?:\\S+ )*?age=(\\w+)");
 
     /** Returns true if the event reports a step that sets another value, whatever its result. */
-    boolean isContradictedBy(EventList.Event event) {
-      Matcher matcher = LABEL_STEP.matcher(event.text());
-      return event.at().isAfter(since) && matcher.find() && !value.equals(matcher.group(1));
+    boolean isContradictedBy(ClusterEvent event) {
+      Matcher matcher = LABEL_STEP.matcher(event.message());
+      return event.time().isAfter(since) && matcher.find() && !value.equals(matcher.group(1));
     }
   }
 
@@ -64,7 +66,7 @@ final class OldSystemDiskDrill implements Drill {
     context.awaitHealthy(System.nanoTime(), "before the snapshot of " + MANAGER);
     context.lab().snapshot(MANAGER);
     AgeLabel age = label(context, "new");
-    restoreAndAwaitEvent(context, MANAGER, EventList.DISK_ROLLBACK + ": the manager");
+    restoreAndAwaitEvent(context, MANAGER, "the manager will not vote");
     assertCurrent(context, before, age);
     restoreDuringColdStart(context, MANAGER);
     assertCurrent(context, before, age);
@@ -77,7 +79,7 @@ final class OldSystemDiskDrill implements Drill {
     context.lab().snapshot(WORKER);
     AgeLabel age = label(context, "newer");
     context.awaitHealthy(System.nanoTime(), "before the snapshot of " + WORKER);
-    restoreAndAwaitEvent(context, WORKER, EventList.DISK_ROLLBACK);
+    restoreAndAwaitEvent(context, WORKER, "the agent lost data");
     assertCurrent(context, before, age);
     assertStaleStepRejected(context, oldFence);
     restoreDuringColdStart(context, WORKER);
@@ -115,9 +117,10 @@ final class OldSystemDiskDrill implements Drill {
   }
 
   private static boolean hasEvent(DrillContext context, NodeName node, String text, long after) {
-    return context.events(after).events().stream()
-        .filter(event -> event.node().filter(node::equals).isPresent())
-        .anyMatch(event -> event.text().contains(text));
+    return context.events(after).all().stream()
+        .filter(event -> event.type() == EventType.DISK_ROLLBACK)
+        .filter(event -> event.subject().equals(EventSubject.node(node)))
+        .anyMatch(event -> event.message().contains(text));
   }
 
   private static void restoreDuringColdStart(DrillContext context, NodeName node) {
@@ -146,9 +149,9 @@ final class OldSystemDiskDrill implements Drill {
   /** The events also show steps based on the old spec that were reverted before the check. */
   private static void assertNoStaleSteps(DrillContext context, RealNode node, AgeLabel age) {
     List<String> steps =
-        context.events(node, 0).events().stream()
+        context.events(node, 0).all().stream()
             .filter(age::isContradictedBy)
-            .map(EventList.Event::text)
+            .map(ClusterEvent::message)
             .toList();
     context.check(steps.isEmpty(), "steps were dispatched from an old spec: " + steps);
   }

@@ -39,6 +39,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.api",
               Set.of(
+                  "manager.events",
                   "manager.user",
                   "manager.certificates",
                   "manager.history",
@@ -51,7 +52,7 @@ record PackageDependencies(String root) {
                   "manager.encryption")),
           Map.entry(
               "manager.certificates",
-              Set.of("manager.reconciler", "manager.stack", "manager.store")),
+              Set.of("manager.events", "manager.reconciler", "manager.stack", "manager.store")),
           Map.entry(
               "manager.metrics",
               Set.of("manager.api", "manager.certificates", "manager.reconciler", "manager.store")),
@@ -64,6 +65,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.server",
               Set.of(
+                  "manager.events",
                   "manager.api",
                   "manager.certificates",
                   "manager.metrics",
@@ -82,12 +84,14 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.membership",
               Set.of(
+                  "manager.events",
                   "manager.agents",
                   "manager.join",
                   "manager.planner",
                   "manager.reconciler",
                   "manager.store",
                   "manager.encryption")),
+          Map.entry("manager.events", Set.of("manager.store")),
           Map.entry("manager.planner", Set.of()),
           Map.entry("manager.preview", Set.of("manager.planner")),
           Map.entry("manager.reconciler", Set.of("manager.store")),
@@ -97,6 +101,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.peer",
               Set.of(
+                  "manager.events",
                   "manager.api",
                   "manager.peer.jgroups",
                   "manager.reconciler",

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.ClusterEvent;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.real.LabException;
 
@@ -121,7 +123,14 @@ class BootstrapFaultPickerTest {
     return new BootstrapFaultPoint(step, BootstrapFaultPoint.Phase.AFTER, owner);
   }
 
-  private static EventList.Event event(String text) {
-    return new EventList.Event(1, Instant.EPOCH, Optional.of(new NodeName("pi2")), text);
+  private static ClusterEvent event(String text) {
+    return new ClusterEvent(
+        1,
+        Instant.EPOCH,
+        EventType.STEP_COMPLETED,
+        ClusterEvent.Severity.INFO,
+        EventSubject.node(new NodeName("pi2")),
+        Optional.empty(),
+        text);
   }
 }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.ClusterEvent;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.NodeName;
 
 class OldSystemDiskDrillTest {
@@ -35,11 +37,18 @@ class OldSystemDiskDrillTest {
         NEW.isContradictedBy(event(CHANGED_AT.minusSeconds(5), "set labels of pi3 to age=old")));
   }
 
-  private static EventList.Event later(String text) {
+  private static ClusterEvent later(String text) {
     return event(CHANGED_AT.plusSeconds(5), text);
   }
 
-  private static EventList.Event event(Instant at, String text) {
-    return new EventList.Event(1, at, Optional.of(new NodeName("pi1")), text);
+  private static ClusterEvent event(Instant at, String text) {
+    return new ClusterEvent(
+        1,
+        at,
+        EventType.STEP_COMPLETED,
+        ClusterEvent.Severity.INFO,
+        EventSubject.node(new NodeName("pi1")),
+        Optional.empty(),
+        text);
   }
 }

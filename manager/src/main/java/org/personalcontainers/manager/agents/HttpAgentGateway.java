@@ -7,7 +7,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.step.Fence;
@@ -25,8 +24,8 @@ import org.personalcontainers.transport.identity.RevokedKeys;
  */
 public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
   private static final String DISK_ROLLBACK_MESSAGE =
-      EventList.DISK_ROLLBACK
-          + ": the agent lost data that it had already saved; the node is being brought up to date";
+      "disk rollback detected: the agent lost data that it had already saved;"
+          + " the node is being brought up to date";
 
   private final Supplier<SortedMap<NodeName, NodeSpec>> specNodes;
   private final Supplier<RevokedKeys> revokedKeys;

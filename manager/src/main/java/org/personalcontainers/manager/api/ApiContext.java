@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApplySpecResult;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -14,6 +16,7 @@ import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.history.LineDiff;
 import org.personalcontainers.manager.history.SpecHistory;
 import org.personalcontainers.manager.reconciler.ClusterState;
@@ -25,7 +28,7 @@ import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
 
 /** Shared by all endpoints: reads the cluster state and the observations, and commits changes. */
-record ApiContext(ClusterAccess cluster, InstantSource clock) {
+record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog) {
   /** Whether a request is applied or only validated. */
   enum RunMode {
     DRY_RUN,
@@ -58,6 +61,11 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
 
   Attribution attribution(ApiRequest apiRequest) {
     return new Attribution(apiRequest.actor(), clock.instant());
+  }
+
+  /** Records a change that the request made. */
+  void recordEvent(ApiRequest apiRequest, EventType type, EventSubject subject, String message) {
+    eventLog.record(type, subject, apiRequest.caller().actor(), message);
   }
 
   SpecHistory history() {
@@ -152,7 +160,7 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
             + " cluster recover --dry-run");
   }
 
-  RecoveryResult recover(RunMode mode) {
+  RecoveryResult recover(ApiRequest apiRequest) {
     ClusterState state = state();
     Fence highestFence =
         state
@@ -162,9 +170,14 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
                     ApiException.conflict(
                         "nothing to recover: this manager's data is up to date",
                         "to check the cluster, run: pcctl cluster status"));
-    if (mode == RunMode.APPLY) {
+    if (runMode(apiRequest) == RunMode.APPLY) {
       switch (cluster.recover()) {
-        case StoreResult.Committed done -> {}
+        case StoreResult.Committed done ->
+            recordEvent(
+                apiRequest,
+                EventType.CLUSTER_RECOVERED,
+                EventSubject.CLUSTER,
+                "recovered the cluster from revision " + state.ledger().revision());
         case StoreResult.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
         case StoreResult other ->
             throw ApiException.unavailable(
@@ -205,7 +218,9 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
   }
 
   /** Applies a spec update. Writes nothing for a dry run or if the text is unchanged. */
-  ApplySpecResult applySpec(SpecUpdate update, ApiRequest apiRequest) throws InterruptedException {
+  ApplySpecResult applySpec(
+      SpecUpdate update, ApiRequest apiRequest, EventType type, EventSubject subject)
+      throws InterruptedException {
     ClusterState state = state();
     ApplySpecChange change = update.toChange(this, apiRequest);
     if (update.revision() != state.ledger().revision()) {
@@ -223,6 +238,11 @@ record ApiContext(ClusterAccess cluster, InstantSource clock) {
       return new ApplySpecResult(ApplySpecResult.Outcome.DRY_RUN, update.revision(), diff, plan);
     }
     commit(change);
+    recordEvent(
+        apiRequest,
+        type,
+        subject,
+        "changed cluster.yml to revision " + next.ledger().revision() + ": " + update.reason());
     return new ApplySpecResult(
         ApplySpecResult.Outcome.CHANGED, next.ledger().revision(), diff, plan);
   }

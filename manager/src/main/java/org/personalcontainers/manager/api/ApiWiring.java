@@ -7,6 +7,7 @@ import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.NodeAdmission;

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.personalcontainers.core.api.CertificateList;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -14,7 +16,7 @@ import org.personalcontainers.manager.certificates.RequiredCertificates;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Certificate endpoints. A renewal request only records an order, which the leader then places. */
-record CertificateEndpoints(ApiContext context, EventLog eventLog) {
+record CertificateEndpoints(ApiContext context) {
   private static final JsonCodec<CertificateList> CERTIFICATES =
       JsonCodec.of(CertificateList.class);
 
@@ -63,8 +65,11 @@ record CertificateEndpoints(ApiContext context, EventLog eventLog) {
     }
     context.change(
         state -> ManualRenewal.of(name, state, certificateRepository(), context.clock().instant()));
-    eventLog.record(
-        Optional.empty(), apiRequest.actor() + " requested renewal of the certificate for " + name);
+    context.recordEvent(
+        apiRequest,
+        EventType.CERTIFICATE_RENEWAL_REQUESTED,
+        EventSubject.Kind.CERTIFICATE.named(name),
+        "requested renewal of the certificate for " + name);
     return ServerResponse.noContent();
   }
 

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.Enrollment;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -14,7 +16,6 @@ import org.personalcontainers.transport.identity.RemotePeer;
 record EnrollmentEndpoints(
     ApiContext context,
     EnrollmentRepository enrollments,
-    EventLog eventLog,
     Supplier<Optional<UserCertificateIssuer>> issuer) {
   /** The only endpoint that accepts clients without a cluster certificate. */
   static final String USERS = "/v1/users";
@@ -68,9 +69,11 @@ record EnrollmentEndpoints(
     Enrollment.Request request = apiRequest.body(REQUEST);
     Enrollment.Created created = enrollments.create(request);
     String suffix = role(request.role()) == Enrollment.Role.METRICS ? " (metrics only)" : "";
-    eventLog.record(
-        Optional.empty(),
-        apiRequest.actor() + " created an enrollment code for " + request.name() + suffix);
+    context.recordEvent(
+        apiRequest,
+        EventType.ENROLLMENT_CREATED,
+        EventSubject.Kind.USER.named(request.name()),
+        "created an enrollment code for " + request.name() + suffix);
     return ApiResponses.of(CREATED, created);
   }
 
@@ -98,7 +101,11 @@ record EnrollmentEndpoints(
     // rejected.
     String certificate = issueCertificate(certificateIssuer, stored, client);
     enrollments.consume(redeemRequest.id(), stored.name());
-    eventLog.record(Optional.empty(), stored.name() + " enrolled");
+    context.recordEvent(
+        apiRequest,
+        EventType.USER_ENROLLED,
+        EventSubject.Kind.USER.named(stored.name()),
+        stored.name() + " enrolled");
     String proof =
         EnrollmentCode.clusterProof(
             stored.verifier(), client.exporter(), certificate, certificateIssuer.caCertificate());

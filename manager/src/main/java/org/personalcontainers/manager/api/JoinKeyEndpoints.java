@@ -1,6 +1,8 @@
 package org.personalcontainers.manager.api;
 
 import java.util.List;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.JoinKeyId;
@@ -38,8 +40,10 @@ record JoinKeyEndpoints(ApiContext context, JoinKeyService joinKeys) {
   private ServerResponse create(ApiRequest apiRequest) throws InterruptedException {
     context.state();
     return switch (joinKeys.create(apiRequest.body(REQUEST), apiRequest.actor())) {
-      case JoinKeyService.CreateResult.Created(JoinKeyList.Created key) ->
-          ApiResponses.of(CREATED, key);
+      case JoinKeyService.CreateResult.Created(JoinKeyList.Created key) -> {
+        recordEvent(apiRequest, EventType.JOIN_KEY_CREATED, key.info().id(), "created");
+        yield ApiResponses.of(CREATED, key);
+      }
       case JoinKeyService.CreateResult.LimitReached(int limit) ->
           throw ApiException.conflict(
               "too many valid join keys (the limit is " + limit + ")",
@@ -53,13 +57,21 @@ record JoinKeyEndpoints(ApiContext context, JoinKeyService joinKeys) {
     context.state();
     JoinKeyId key = id(apiRequest.pathParameter("key"));
     return switch (joinKeys.revoke(key, apiRequest.actor())) {
-      case JoinKeyService.RevokeResult.Done done -> ServerResponse.noContent();
+      case JoinKeyService.RevokeResult.Done done -> {
+        recordEvent(apiRequest, EventType.JOIN_KEY_REVOKED, key, "revoked");
+        yield ServerResponse.noContent();
+      }
       case JoinKeyService.RevokeResult.NoSuchKey none ->
           throw ApiException.notFound(
               "join key \"" + key + "\" not found", "to list join keys, run: pcctl cluster key ls");
       case JoinKeyService.RevokeResult.Unavailable(String reason) ->
           throw ApiException.unavailable(reason, "try again");
     };
+  }
+
+  private void recordEvent(ApiRequest apiRequest, EventType type, JoinKeyId key, String verb) {
+    context.recordEvent(
+        apiRequest, type, EventSubject.Kind.JOIN_KEY.named(key), verb + " join key " + key);
   }
 
   private static JoinKeyId id(String text) {

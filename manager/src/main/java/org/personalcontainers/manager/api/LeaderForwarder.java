@@ -62,7 +62,7 @@ public final class LeaderForwarder implements RequestHandler {
     Optional<String> actor = userName(request.peer());
     if (cluster.raftRole() instanceof RaftRole.Follower role && actor.isPresent()) {
       boolean connected = cluster.peers().connected().contains(role.leader().node());
-      return connected && isServedLocally(request)
+      return isServedLocally(request, connected)
           ? api.handle(request)
           : forward(role, request, actor.get(), connected);
     }
@@ -107,9 +107,12 @@ public final class LeaderForwarder implements RequestHandler {
     return true;
   }
 
-  /** Events are replicated to all managers. */
-  private static boolean isServedLocally(ServerRequest request) {
-    return request.method().equals("GET") && request.path().equals(StatusEndpoints.EVENTS_PATH);
+  /**
+   * A follower that is not connected to the leader cannot deliver its pending events, so only the
+   * follower can list them.
+   */
+  private static boolean isServedLocally(ServerRequest request, boolean connected) {
+    return !connected && request.path().equals(StatusEndpoints.EVENTS_PATH);
   }
 
   /** Returns the user to forward for. Requests from other managers are not forwarded again. */

@@ -3,6 +3,8 @@ package org.personalcontainers.manager.api;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.manager.events.EventLog;
 
 /**
  * Records events when this manager starts and stops reconciling. With a slow disk or an unwritable
@@ -40,7 +42,7 @@ final class LeadershipEvents {
   }
 
   private void recordStart() {
-    eventLog.recordLocal("became leader in term " + term);
+    eventLog.recordLocal(EventType.LEADER_ELECTED, "became leader in term " + term);
   }
 
   /** Called when a step is dispatched or the plan is empty. */
@@ -57,7 +59,7 @@ final class LeadershipEvents {
     // One failure is normal right after bootstrap, or when leadership is lost immediately.
     stallReason = reconciling || failureReasons.isEmpty() ? Optional.empty() : Optional.of(reason);
     if (reconciling || (failureReasons.size() < MAX_REASONS && failureReasons.add(reason))) {
-      eventLog.recordLocal("stopped reconciling: " + reason);
+      eventLog.recordLocal(EventType.LEADER_STOPPED, "stopped reconciling: " + reason);
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -37,28 +38,22 @@ public final class ManagerApi implements RequestHandler {
   }
 
   private static List<Endpoint> endpoints(Dependencies dependencies) {
-    ApiContext context = new ApiContext(dependencies.cluster(), dependencies.clock());
+    ApiContext context =
+        new ApiContext(dependencies.cluster(), dependencies.clock(), dependencies.eventLog());
     EnrollmentRepository enrollments =
         new EnrollmentRepository(dependencies.cluster(), dependencies.clock());
     List<Endpoint> endpoints = new ArrayList<>();
     endpoints.addAll(
-        new StatusEndpoints(
-                context, dependencies.eventLog(), dependencies.tracer(), dependencies.self())
-            .all());
+        new StatusEndpoints(context, dependencies.tracer(), dependencies.self()).all());
     endpoints.addAll(new SpecEndpoints(context).all());
     endpoints.addAll(
-        new NodeEndpoints(
-                context, dependencies.admissions(), dependencies.eventLog(), dependencies.self())
-            .all());
-    endpoints.addAll(new StackEndpoints(context, dependencies.eventLog()).all());
+        new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
+    endpoints.addAll(new StackEndpoints(context).all());
     endpoints.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
-    endpoints.addAll(new CertificateEndpoints(context, dependencies.eventLog()).all());
-    endpoints.addAll(new SecretEndpoints(context, dependencies.eventLog()).all());
+    endpoints.addAll(new CertificateEndpoints(context).all());
+    endpoints.addAll(new SecretEndpoints(context).all());
     endpoints.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
-    endpoints.addAll(
-        new EnrollmentEndpoints(
-                context, enrollments, dependencies.eventLog(), dependencies.issuer())
-            .all());
+    endpoints.addAll(new EnrollmentEndpoints(context, enrollments, dependencies.issuer()).all());
     return List.copyOf(endpoints);
   }
 

@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NodeDetails;
 import org.personalcontainers.core.api.NodeLabelChange;
 import org.personalcontainers.core.api.NodeList;
@@ -27,7 +29,7 @@ import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Node endpoints. Each change edits only that node's lines in cluster.yml. */
-record NodeEndpoints(ApiContext context, Admissions admissions, EventLog eventLog, NodeName self) {
+record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
   private static final JsonCodec<NodeList> NODE_LIST = JsonCodec.of(NodeList.class);
   private static final JsonCodec<NodeDetails> NODE_DETAILS = JsonCodec.of(NodeDetails.class);
   private static final JsonCodec<NodeLabelChange> LABELS = JsonCodec.of(NodeLabelChange.class);
@@ -133,6 +135,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, EventLog eventLo
     return respond(
         apiRequest,
         name,
+        EventType.NODE_ADMITTED,
         "admitted node " + name,
         admissions.admit(name, expectedKey(apiRequest), apiRequest.actor()));
   }
@@ -162,15 +165,20 @@ record NodeEndpoints(ApiContext context, Admissions admissions, EventLog eventLo
     return respond(
         apiRequest,
         name,
+        EventType.NODE_REPLACED,
         action,
         admissions.replace(name, expectedKey(apiRequest), apiRequest.actor()));
   }
 
   private ServerResponse respond(
-      ApiRequest apiRequest, NodeName name, String action, Admissions.Result result) {
+      ApiRequest apiRequest,
+      NodeName name,
+      EventType type,
+      String action,
+      Admissions.Result result) {
     return switch (result) {
       case Admissions.Result.Admitted admitted -> {
-        eventLog.record(Optional.of(name), apiRequest.actor() + " " + action);
+        context.recordEvent(apiRequest, type, EventSubject.node(name), action);
         yield ServerResponse.noContent();
       }
       case Admissions.Result.NoJoinRequest none ->
@@ -300,6 +308,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, EventLog eventLo
             : NodeYamlEditor.edit(before, desired, name(apiRequest));
     ApiContext.SpecUpdate update =
         new ApiContext.SpecUpdate(state.ledger().revision(), yaml, reason, removed);
-    return context.applySpec(update, apiRequest);
+    EventType type = removed.isPresent() ? EventType.NODE_REMOVED : EventType.NODE_UPDATED;
+    return context.applySpec(update, apiRequest, type, EventSubject.node(name(apiRequest)));
   }
 }

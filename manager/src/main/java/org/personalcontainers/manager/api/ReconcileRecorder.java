@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.ledger.ApprovalId;
@@ -23,6 +24,7 @@ import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileListener;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 
@@ -179,9 +181,10 @@ public final class ReconcileRecorder implements ReconcileListener {
     publish(Optional.of(pass));
     if (areNewViolations(violations)) {
       eventLog.record(
-          Optional.empty(),
-          EventList.INVALID_PLAN
-              + "; the affected steps were skipped; please report this bug: "
+          EventType.INVALID_PLAN,
+          EventSubject.CLUSTER,
+          "the plan violates the planner's invariants; the affected steps were skipped;"
+              + " please report this bug: "
               + violations.stream()
                   .map(ReconcileRecorder::describe)
                   .collect(Collectors.joining("; ")));
@@ -204,7 +207,8 @@ public final class ReconcileRecorder implements ReconcileListener {
   @Override
   public void onChangeFailed(RuntimeException failure) {
     eventLog.record(
-        Optional.empty(),
+        EventType.CHANGE_FAILED,
+        EventSubject.CLUSTER,
         "a change was rejected because its validation failed unexpectedly: "
             + Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getSimpleName()));
   }
@@ -212,7 +216,8 @@ public final class ReconcileRecorder implements ReconcileListener {
   @Override
   public void onApprovalExpired(ApprovalId approval) {
     eventLog.record(
-        Optional.empty(),
+        EventType.APPROVAL_EXPIRED,
+        EventSubject.Kind.APPROVAL.named(approval),
         "approval "
             + approval
             + " expired: it was not used within 15 minutes, or the leader changed; to list"
@@ -305,8 +310,26 @@ public final class ReconcileRecorder implements ReconcileListener {
 
   private void recordEvent(NodeStep step, StepResult result, String message) {
     if (!isRepeated(step, result, message)) {
-      eventLog.record(Optional.of(step.node()), message);
+      eventLog.record(eventType(result), subject(step), message);
     }
+  }
+
+  private static EventType eventType(StepResult result) {
+    return switch (result) {
+      case StepResult.Done _ -> EventType.STEP_COMPLETED;
+      case StepResult.Retry _ -> EventType.STEP_RETRYING;
+      case StepResult.Blocked _, StepResult.Unsupported _ -> EventType.STEP_FAILED;
+      case StepResult.Stale _ -> EventType.STEP_SKIPPED;
+    };
+  }
+
+  private static EventSubject subject(NodeStep step) {
+    if (step instanceof SwarmStep.DeployStack deploy) {
+      return EventSubject.Kind.STACK.named(deploy.stack());
+    }
+    return step instanceof SwarmStep.RemoveStack remove
+        ? EventSubject.Kind.STACK.named(remove.stack())
+        : EventSubject.node(step.node());
   }
 
   /** A step that repeats with the same result in consecutive passes is recorded once. */

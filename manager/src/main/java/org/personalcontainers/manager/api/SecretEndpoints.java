@@ -3,6 +3,8 @@ package org.personalcontainers.manager.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.SecretList;
 import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.SetSecretResult;
@@ -12,7 +14,7 @@ import org.personalcontainers.manager.stack.SecretRepository;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Secret endpoints. No endpoint returns a secret's value. */
-record SecretEndpoints(ApiContext context, EventLog eventLog) {
+record SecretEndpoints(ApiContext context) {
   private static final JsonCodec<SecretList> SECRETS = JsonCodec.of(SecretList.class);
   private static final JsonCodec<SetSecretRequest> SET_REQUEST =
       JsonCodec.of(SetSecretRequest.class);
@@ -76,15 +78,17 @@ record SecretEndpoints(ApiContext context, EventLog eventLog) {
     return set(
         apiRequest,
         createOnly ? SecretUpdater.Precondition.MUST_NOT_EXIST : SecretUpdater.Precondition.NONE,
+        EventType.SECRET_SET,
         "set");
   }
 
   private ServerResponse rotate(ApiRequest apiRequest) throws InterruptedException {
-    return set(apiRequest, SecretUpdater.Precondition.MUST_EXIST, "rotated");
+    return set(
+        apiRequest, SecretUpdater.Precondition.MUST_EXIST, EventType.SECRET_ROTATED, "rotated");
   }
 
   private ServerResponse set(
-      ApiRequest apiRequest, SecretUpdater.Precondition precondition, String action)
+      ApiRequest apiRequest, SecretUpdater.Precondition precondition, EventType type, String action)
       throws InterruptedException {
     SecretName name = name(apiRequest);
     SetSecretResult change =
@@ -92,7 +96,7 @@ record SecretEndpoints(ApiContext context, EventLog eventLog) {
             .set(apiRequest.body(SET_REQUEST), precondition, apiRequest);
     switch (change.outcome()) {
       case CHANGED ->
-          recordEvent(apiRequest, action + " secret " + name + describeRedeploys(change));
+          recordEvent(apiRequest, type, action + " secret " + name + describeRedeploys(change));
       case UNCHANGED, DRY_RUN -> {}
     }
     return ApiResponses.of(CHANGE, change);
@@ -113,12 +117,13 @@ record SecretEndpoints(ApiContext context, EventLog eventLog) {
     ApiContext.RunMode mode = ApiContext.runMode(apiRequest);
     new SecretUpdater(context, name).remove(mode);
     if (mode == ApiContext.RunMode.APPLY) {
-      recordEvent(apiRequest, "removed secret " + name);
+      recordEvent(apiRequest, EventType.SECRET_REMOVED, "removed secret " + name);
     }
     return ServerResponse.noContent();
   }
 
-  private void recordEvent(ApiRequest apiRequest, String action) {
-    eventLog.record(Optional.empty(), apiRequest.actor() + " " + action);
+  private void recordEvent(ApiRequest apiRequest, EventType type, String message) {
+    context.recordEvent(
+        apiRequest, type, EventSubject.Kind.SECRET.named(name(apiRequest)), message);
   }
 }

@@ -3,6 +3,8 @@ package org.personalcontainers.manager.api;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.personalcontainers.core.api.ApplySpecResult;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.api.RevisionList;
@@ -76,7 +78,7 @@ record SpecEndpoints(ApiContext context) {
   }
 
   private ServerResponse recover(ApiRequest apiRequest) {
-    return ApiResponses.of(RECOVERY, context.recover(ApiContext.runMode(apiRequest)));
+    return ApiResponses.of(RECOVERY, context.recover(apiRequest));
   }
 
   private ServerResponse spec(ApiRequest apiRequest) {
@@ -93,7 +95,9 @@ record SpecEndpoints(ApiContext context) {
     }
     String reason = apiRequest.query("reason").orElse("apply");
     ApiContext.SpecUpdate update = new ApiContext.SpecUpdate(submitted.revision(), yaml, reason);
-    return ApiResponses.of(SPEC_CHANGE, context.applySpec(update, apiRequest));
+    return ApiResponses.of(
+        SPEC_CHANGE,
+        context.applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER));
   }
 
   /** Applying another cluster's file would remove everything from this cluster's spec. */
@@ -178,6 +182,8 @@ record SpecEndpoints(ApiContext context) {
     String yaml = revision(request.to()).yaml();
     ApiContext.SpecUpdate update =
         new ApiContext.SpecUpdate(request.revision(), yaml, "rollback to " + request.to());
-    return ApiResponses.of(SPEC_CHANGE, context.applySpec(update, apiRequest));
+    return ApiResponses.of(
+        SPEC_CHANGE,
+        context.applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER));
   }
 }

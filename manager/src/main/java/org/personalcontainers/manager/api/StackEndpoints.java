@@ -11,6 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackSource;
@@ -25,7 +27,7 @@ import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
-record StackEndpoints(ApiContext context, EventLog eventLog) {
+record StackEndpoints(ApiContext context) {
   private static final Set<PlanResponse.Kind> TRANSIENT_KINDS =
       EnumSet.of(PlanResponse.Kind.NODE, PlanResponse.Kind.DEPENDENCY, PlanResponse.Kind.SAFETY);
 
@@ -64,12 +66,14 @@ record StackEndpoints(ApiContext context, EventLog eventLog) {
             "/v1/stacks/{stack}/stop",
             DeployStackResult.class,
             "Stop a stack and keep its revisions and volumes; supports `?dry=yes`",
-            apiRequest -> startOrStop(apiRequest, "stopped", StackStartStop::stop)),
+            apiRequest ->
+                startOrStop(apiRequest, EventType.STACK_STOPPED, "stopped", StackStartStop::stop)),
         Endpoint.post(
             "/v1/stacks/{stack}/start",
             DeployStackResult.class,
             "Start a stopped stack; supports `?dry=yes`",
-            apiRequest -> startOrStop(apiRequest, "started", StackStartStop::start)),
+            apiRequest ->
+                startOrStop(apiRequest, EventType.STACK_STARTED, "started", StackStartStop::start)),
         new Endpoint(
             "DELETE",
             "/v1/stacks/{stack}",
@@ -176,14 +180,14 @@ record StackEndpoints(ApiContext context, EventLog eventLog) {
     StackName name = name(apiRequest);
     StackUpdater updater = new StackUpdater(context, name);
     DeployStackResult change = updater.deploy(apiRequest.body(DEPLOY_REQUEST), apiRequest);
-    recordEvent(apiRequest, change, "deployed stack " + name);
+    recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     return ApiResponses.of(CHANGE, change);
   }
 
   private ServerResponse rollback(ApiRequest apiRequest) throws InterruptedException {
     StackName name = name(apiRequest);
     DeployStackResult change = new StackUpdater(context, name).rollback(apiRequest);
-    recordEvent(apiRequest, change, "rolled back stack " + name);
+    recordEvent(apiRequest, change, EventType.STACK_ROLLED_BACK, "rolled back");
     return ApiResponses.of(CHANGE, change);
   }
 
@@ -193,32 +197,37 @@ record StackEndpoints(ApiContext context, EventLog eventLog) {
         throws InterruptedException;
   }
 
-  private ServerResponse startOrStop(ApiRequest apiRequest, String verb, Operation operation)
+  private ServerResponse startOrStop(
+      ApiRequest apiRequest, EventType type, String verb, Operation operation)
       throws InterruptedException {
     StackName name = name(apiRequest);
     DeployStackResult change =
         operation.apply(new StackStartStop(context, new StackUpdater(context, name)), apiRequest);
-    recordEvent(apiRequest, change, verb + " stack " + name);
+    recordEvent(apiRequest, change, type, verb);
     return ApiResponses.of(CHANGE, change);
   }
 
   private ServerResponse remove(ApiRequest apiRequest) throws InterruptedException {
     StackName name = name(apiRequest);
     DeployStackResult change = new StackUpdater(context, name).remove(apiRequest);
-    recordEvent(apiRequest, change, "removed stack " + name);
+    recordEvent(apiRequest, change, EventType.STACK_REMOVED, "removed");
     return ApiResponses.of(CHANGE, change);
   }
 
-  private void recordEvent(ApiRequest apiRequest, DeployStackResult change, String action) {
+  private void recordEvent(
+      ApiRequest apiRequest, DeployStackResult change, EventType type, String verb) {
+    StackName name = name(apiRequest);
     List<String> names = new ArrayList<>();
     change
         .services()
         .forEach(service -> names.add(service.name() + " " + StackView.describe(service.kind())));
     switch (change.outcome()) {
       case CHANGED ->
-          eventLog.record(
-              Optional.empty(),
-              apiRequest.actor() + " " + action + ": " + String.join(", ", names));
+          context.recordEvent(
+              apiRequest,
+              type,
+              EventSubject.Kind.STACK.named(name),
+              verb + " stack " + name + ": " + String.join(", ", names));
       case UNCHANGED, DRY_RUN -> {}
     }
   }

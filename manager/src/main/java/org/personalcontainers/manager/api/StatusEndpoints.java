@@ -8,6 +8,8 @@ import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NetworkList;
 import org.personalcontainers.core.api.TimingTrace;
 import org.personalcontainers.core.api.VolumeList;
@@ -29,8 +31,7 @@ import org.personalcontainers.transport.http.ServerResponse;
  *
  * @param self this manager's node
  */
-record StatusEndpoints(
-    ApiContext context, EventLog eventLog, ReconcileTracer tracer, NodeName self) {
+record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self) {
   static final String EVENTS_PATH = "/v1/events";
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(25);
@@ -172,8 +173,11 @@ record StatusEndpoints(
                             + " cluster approvals"));
     context.change(state -> approved(state, requested));
     ApprovalList.Approval approved = approval(requested, ApprovalList.State.APPROVED);
-    eventLog.record(
-        approved.node(), apiRequest.actor() + " approved " + id + ": " + approved.text());
+    context.recordEvent(
+        apiRequest,
+        EventType.APPROVAL_GRANTED,
+        EventSubject.Kind.APPROVAL.named(id),
+        "approved: " + approved.text());
     return ApiResponses.of(APPROVAL, approved);
   }
 
@@ -210,7 +214,8 @@ record StatusEndpoints(
   }
 
   private ServerResponse events(ApiRequest apiRequest) throws InterruptedException {
-    return ApiResponses.of(
-        EVENTS, eventLog.after(apiRequest.number("after", 0), waitTimeout(apiRequest)));
+    long after = apiRequest.number("after", 0);
+    context.eventLog().await(after, waitTimeout(apiRequest));
+    return ApiResponses.of(EVENTS, context.eventLog().list(after, _ -> true));
   }
 }

@@ -17,6 +17,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.events.EventSink;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.stack.FallbackRevisions;
 import org.personalcontainers.manager.stack.StackRepository;
@@ -69,7 +70,7 @@ public final class CertificateController implements AutoCloseable {
       ClusterStateUpdater stateUpdater,
       InstantSource clock,
       Supplier<Optional<ReconcilePass>> lastPass,
-      Consumer<String> events,
+      EventSink events,
       Consumer<String> log) {
     CertificateController controller =
         createStopped(store, acme, stateUpdater, clock, lastPass, events, log);
@@ -84,7 +85,7 @@ public final class CertificateController implements AutoCloseable {
       ClusterStateUpdater stateUpdater,
       InstantSource clock,
       Supplier<Optional<ReconcilePass>> lastPass,
-      Consumer<String> events,
+      EventSink events,
       Consumer<String> log) {
     return new CertificateController(
         new CertificatePass.Dependencies(

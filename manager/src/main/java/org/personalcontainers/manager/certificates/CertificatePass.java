@@ -9,12 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.personalcontainers.core.acme.AcmeRequest;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.acme.SolverConfig;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.PrivateKeyPem;
 import org.personalcontainers.core.cert.TlsCertificate;
@@ -24,6 +25,7 @@ import org.personalcontainers.core.spec.IngressSpec.Challenge;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.certificates.ChallengeSelector.Selection;
+import org.personalcontainers.manager.events.EventSink;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -51,7 +53,7 @@ final class CertificatePass {
   private final CertificateWriter writer;
   private final AcmeGateway acme;
   private final InstantSource clock;
-  private final Consumer<String> events;
+  private final EventSink events;
   private final ChallengeWaitTimer waitTimer;
   private final PlanningInput input;
 
@@ -67,7 +69,7 @@ final class CertificatePass {
       AcmeGateway acme,
       ClusterStateUpdater stateUpdater,
       InstantSource clock,
-      Consumer<String> events,
+      EventSink events,
       ChallengeWaitTimer waitTimer) {}
 
   CertificatePass(Dependencies dependencies, PlanningInput input) {
@@ -124,7 +126,14 @@ final class CertificatePass {
       commit(batch);
     }
     commit(List.of(certificateRepository.write(new AcmeAccountRecord(directory, generateKey()))));
-    events.accept("switched to ACME server " + directory);
+    events.record(
+        EventType.ACME_SERVER_CHANGED,
+        EventSubject.CLUSTER,
+        "switched to ACME server " + directory);
+  }
+
+  private void recordEvent(EventType type, CertificateDomain name, String message) {
+    events.record(type, EventSubject.Kind.CERTIFICATE.named(name), message);
   }
 
   private CertificateRepository repository() {
@@ -223,14 +232,20 @@ final class CertificatePass {
         CertificateSchedule.retryAfterRejection(
             name, order.rejections(), clock.instant(), rejected.retryAfter());
     write(name, order.rejected(rejected.problem(), next));
-    events.accept("the ACME server rejected the order for " + name + ": " + rejected.problem());
+    recordEvent(
+        EventType.CERTIFICATE_ORDER_FAILED,
+        name,
+        "the ACME server rejected the order for " + name + ": " + rejected.problem());
   }
 
   private void handleFailure(CertificateDomain name, AcmeOrderRecord order, String problem)
       throws InterruptedException {
     Instant next = CertificateSchedule.retryAfterFailure(name, order.failures(), clock.instant());
     write(name, order.failed(problem, next));
-    events.accept("the certificate order for " + name + " failed and will be retried: " + problem);
+    recordEvent(
+        EventType.CERTIFICATE_ORDER_FAILED,
+        name,
+        "the certificate order for " + name + " failed and will be retried: " + problem);
   }
 
   private void finalizeIfPossible(CertificatePlanner.Action.FinalizeOrder action)
@@ -253,7 +268,10 @@ final class CertificatePass {
       throws InterruptedException {
     write(name, order.blocked(problem, clock.instant(), minDelay));
     if (!order.isBlockedBy(problem)) {
-      events.accept("cannot order a certificate for " + name + ": " + problem);
+      recordEvent(
+          EventType.CERTIFICATE_ORDER_FAILED,
+          name,
+          "cannot order a certificate for " + name + ": " + problem);
     }
   }
 
@@ -286,7 +304,9 @@ final class CertificatePass {
 
   private void reportOutdatedNodes(CertificateDomain name, List<NodeName> outdated) {
     if (!outdated.isEmpty()) {
-      events.accept(
+      recordEvent(
+          EventType.CERTIFICATE_ORDER_WARNING,
+          name,
           "ordering a certificate for "
               + name
               + " although the challenge response could not be installed on "
@@ -332,7 +352,9 @@ final class CertificatePass {
     writes.add(repository().write(name, record));
     writes.addAll(repository().deleteOrder(name));
     commit(writes);
-    events.accept(
+    recordEvent(
+        EventType.CERTIFICATE_ISSUED,
+        name,
         "certificate for "
             + name
             + " issued, valid until "
@@ -346,6 +368,9 @@ final class CertificatePass {
         name,
         AcmeOrderRecord.requested(now)
             .blocked(STAGING_SUCCEEDED, now, CertificateSchedule.STAGING_RECHECK_DELAY));
-    events.accept("certificate for " + name + " not replaced: " + STAGING_SUCCEEDED);
+    recordEvent(
+        EventType.CERTIFICATE_TESTED,
+        name,
+        "certificate for " + name + " not replaced: " + STAGING_SUCCEEDED);
   }
 }

@@ -18,14 +18,15 @@ public final class StoreEncryption implements EncryptionKeyHolder {
 
   /**
    * The kinds of documents that are encrypted. The kind is the first segment of the name;
-   * "authority" is the cluster CA, "key" is a join key, and stacks contain variable values. All
-   * other documents stay in plaintext, for inspection and recovery.
+   * "authority" is the cluster CA, "key" is a join key, stacks contain variable values, and events
+   * can quote them. All other documents stay in plaintext, for inspection and recovery.
    */
   private static final Set<String> ENCRYPTED_KINDS =
       Set.of(
           "authority",
           "key",
           "enrollment",
+          "events",
           "stack",
           "secret",
           "certificate",

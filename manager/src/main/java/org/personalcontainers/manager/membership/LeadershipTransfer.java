@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.MemberId;
@@ -73,7 +74,9 @@ record LeadershipTransfer(
     StoreResult result = store.remove(context.self());
     if (result instanceof StoreResult.NotLeader) {
       context.recordEvent(
-          context.self().node(), "node should no longer be a manager; transferring leadership");
+          EventType.LEADERSHIP_TRANSFERRED,
+          context.self().node(),
+          "node should no longer be a manager; transferring leadership");
     } else {
       context.logProblem("leadership transfer failed: " + result.describe());
     }

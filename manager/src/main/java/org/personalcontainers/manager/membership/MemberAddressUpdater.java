@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.MachineStatus;
@@ -77,7 +78,8 @@ record MemberAddressUpdater(
   private void move(MemberId member, MemberAddress address) {
     StoreResult result = store.add(member, address);
     if (result instanceof StoreResult.Committed) {
-      context.recordEvent(member.node(), "Raft address changed to " + address);
+      context.recordEvent(
+          EventType.MANAGER_ADDRESS_CHANGED, member.node(), "Raft address changed to " + address);
     } else {
       context.logProblem(
           "cannot change the Raft address of "

@@ -8,14 +8,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.manager.encryption.StoreEncryption;
+import org.personalcontainers.manager.events.EventSink;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.Stopwatch;
@@ -47,7 +49,7 @@ final class MembershipContext {
       MemberId self,
       ManagerClient client,
       Stopwatch stopwatch,
-      BiConsumer<NodeName, String> eventLog,
+      EventSink eventLog,
       Consumer<String> log) {}
 
   /** A manager certificate and the CA certificate, both as PEM. */
@@ -103,12 +105,12 @@ final class MembershipContext {
     return state.fence(term);
   }
 
-  void recordEvent(NodeName node, String message) {
-    services.eventLog().accept(node, message);
+  void recordEvent(EventType type, NodeName node, String message) {
+    services.eventLog().record(type, EventSubject.node(node), message);
   }
 
   void recordJoined(MemberId member) {
-    recordEvent(member.node(), "manager joined the Raft group");
+    recordEvent(EventType.MANAGER_JOINED, member.node(), "manager joined the Raft group");
   }
 
   void logProblem(String message) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.NodeStatus;
@@ -148,7 +149,10 @@ final class MembershipPass {
       return;
     }
     if (store.remove(member) instanceof StoreResult.Committed) {
-      context.recordEvent(member.node(), "manager left the Raft group (member " + member + ")");
+      context.recordEvent(
+          EventType.MANAGER_LEFT,
+          member.node(),
+          "manager left the Raft group (member " + member + ")");
     }
   }
 

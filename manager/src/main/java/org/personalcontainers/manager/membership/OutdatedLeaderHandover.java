@@ -3,6 +3,8 @@ package org.personalcontainers.manager.membership;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
@@ -66,8 +68,9 @@ final class OutdatedLeaderHandover {
     if (result instanceof StoreResult.NotLeader) {
       services
           .eventLog()
-          .accept(
-              services.self().node(),
+          .record(
+              EventType.MANAGER_OUTDATED,
+              EventSubject.node(services.self().node()),
               "manager is too old to read the cluster state and is transferring leadership; upgrade"
                   + " personal-containers-manager on this node");
       return true;

@@ -9,13 +9,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.manager.encryption.StoreEncryption;
+import org.personalcontainers.manager.events.EventSink;
 import org.personalcontainers.manager.planner.DesiredManagers;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.reconciler.Stopwatch;
@@ -69,7 +69,7 @@ public final class RaftMembershipController implements AutoCloseable {
       ManagerClient client,
       Supplier<Optional<ReconcilePass>> lastPass,
       Stopwatch stopwatch,
-      BiConsumer<NodeName, String> eventLog,
+      EventSink eventLog,
       Consumer<String> log) {
     RaftMembershipController controller =
         create(store, encryption, group, self, client, lastPass, stopwatch, eventLog, log);
@@ -86,7 +86,7 @@ public final class RaftMembershipController implements AutoCloseable {
       ManagerClient client,
       Supplier<Optional<ReconcilePass>> lastPass,
       Stopwatch stopwatch,
-      BiConsumer<NodeName, String> eventLog,
+      EventSink eventLog,
       Consumer<String> log) {
     return new RaftMembershipController(
         new MembershipContext.Services(

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.manager.api.EventLog;
 import org.personalcontainers.manager.encryption.EncryptionKeyHolder;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
+import org.personalcontainers.manager.events.EventLog;
 
 /**
  * Fetches a missing encryption key from the other managers. A manager cannot lead without the key.
@@ -57,6 +58,7 @@ final class EncryptionKeyRecovery {
                   + " /var/lib/personal-containers/manager/vault.json from a backup"
               : "requesting it from the other managers";
       eventLog.recordLocal(
+          EventType.ENCRYPTION_KEY_MISSING,
           "manager is missing encryption key %s and cannot lead without it; %s"
               .formatted(key, remedy));
     }
@@ -78,7 +80,9 @@ final class EncryptionKeyRecovery {
     try {
       keyHolder.addKeys(peer.fetchKeys().keys());
       if (keyHolder.missing().isEmpty()) {
-        eventLog.recordLocal("manager recovered the encryption key from " + peer.peer());
+        eventLog.recordLocal(
+            EventType.ENCRYPTION_KEY_RECOVERED,
+            "manager recovered the encryption key from " + peer.peer());
       }
     } catch (IOException | DecodeException e) {
       log.accept("cannot fetch the encryption key from " + peer.peer() + ": " + e.getMessage());

@@ -1,24 +1,15 @@
 package org.personalcontainers.manager.peer;
 
-import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.manager.api.PeerEvent;
 
 /** A message from one manager to all others. */
 public sealed interface PeerBroadcast {
   JsonCodec<PeerBroadcast> CODEC = JsonCodec.large(PeerBroadcast.class);
-
-  /** The events that the manager recorded. */
-  record Events(List<PeerEvent> events) implements PeerBroadcast {
-    public Events {
-      events = List.copyOf(events);
-    }
-  }
 
   /**
    * The leader's observations.

@@ -2,10 +2,12 @@ package org.personalcontainers.manager.peer;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.api.ManagerPeers;
 import org.personalcontainers.manager.encryption.EncryptionKeyring;
+import org.personalcontainers.manager.events.EventRecord;
 import org.personalcontainers.manager.peer.PeerRequest.ForwardedResponse;
 import org.personalcontainers.manager.peer.PeerRequest.PeerState;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
@@ -16,9 +18,10 @@ import org.personalcontainers.transport.http.ServerResponse;
 /** Sends requests to one other manager. */
 record PeerClient(PeerGroup group, NodeName peer) {
   private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(35);
 
-  /** Returns the peer's recent events and observations. */
+  /** Returns the peer's observations. */
   PeerState fetchState() throws IOException {
     return PeerState.CODEC.read(
         call(new PeerRequest.GetState(), new byte[0], FETCH_TIMEOUT).header());
@@ -28,6 +31,10 @@ record PeerClient(PeerGroup group, NodeName peer) {
   EncryptionKeyring.Keys fetchKeys() throws IOException {
     return EncryptionKeyring.CODEC.read(
         call(new PeerRequest.GetKeys(), new byte[0], FETCH_TIMEOUT).header());
+  }
+
+  void sendEvents(List<EventRecord> events) throws IOException {
+    call(new PeerRequest.AddEvents(events), new byte[0], EVENTS_TIMEOUT);
   }
 
   ServerResponse forward(ServerRequest request, String user) throws IOException {

@@ -5,14 +5,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.manager.api.PeerEvent;
+import org.personalcontainers.manager.events.EventRecord;
 
 /** A request from one manager to another. */
 public sealed interface PeerRequest {
   JsonCodec<PeerRequest> CODEC = JsonCodec.of(PeerRequest.class);
 
-  /** Requests recent events and observations. The response is a {@link PeerState}. */
+  /** Requests the observations. The response is a {@link PeerState}. */
   record GetState() implements PeerRequest {}
+
+  /** Hands a follower's pending events to the leader. The follower ignores the response. */
+  record AddEvents(List<EventRecord> events) implements PeerRequest {
+    public AddEvents {
+      events = List.copyOf(events);
+    }
+  }
 
   /**
    * Requests the encryption keys. The response is a {@link
@@ -34,16 +41,12 @@ public sealed interface PeerRequest {
   }
 
   /**
-   * The recent events and observations of a manager.
+   * The observations of a manager.
    *
    * @param observations its last observations if it is the leader, all marked as changed
    */
-  record PeerState(List<PeerEvent> events, Optional<PeerBroadcast.Observations> observations) {
+  record PeerState(Optional<PeerBroadcast.Observations> observations) {
     static final JsonCodec<PeerState> CODEC = JsonCodec.large(PeerState.class);
-
-    public PeerState {
-      events = List.copyOf(events);
-    }
   }
 
   /**

@@ -6,9 +6,9 @@ import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.manager.api.EventLog;
 import org.personalcontainers.manager.encryption.EncryptionKeyHolder;
 import org.personalcontainers.manager.encryption.EncryptionKeyring;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.peer.PeerRequest.ForwardedResponse;
 import org.personalcontainers.manager.peer.PeerRequest.PeerState;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
@@ -26,7 +26,6 @@ record PeerRequestHandler(
     Supplier<Optional<PeerBroadcast.Observations>> observations,
     ForwardedRequestHandler forwardedHandler,
     EncryptionKeyHolder keyHolder) {
-  private static final int MAX_EVENTS = 500;
   private static final JsonCodec<ApiError> ERROR_CODEC = JsonCodec.of(ApiError.class);
 
   /** Also responds to malformed requests, so that the sender does not have to wait. */
@@ -40,6 +39,10 @@ record PeerRequestHandler(
     try {
       return switch (PeerRequest.CODEC.read(message.header())) {
         case PeerRequest.GetState getState -> encodeState();
+        case PeerRequest.AddEvents(var events) -> {
+          eventLog.addAll(events);
+          yield encode(ServerResponse.noContent());
+        }
         case PeerRequest.GetKeys keys -> encodeKeys();
         case PeerRequest.Forward forwarded ->
             encode(limitSize(handleForwarded(forwarded, message.body())));
@@ -55,7 +58,7 @@ record PeerRequestHandler(
   }
 
   private byte[] encodeState() {
-    PeerState state = new PeerState(eventLog.newest(MAX_EVENTS), observations.get());
+    PeerState state = new PeerState(observations.get());
     return new PeerEnvelope(PeerState.CODEC.write(state), new byte[0]).encode();
   }
 

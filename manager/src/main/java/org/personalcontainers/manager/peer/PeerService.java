@@ -12,13 +12,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.manager.api.CachedObservations;
-import org.personalcontainers.manager.api.EventLog;
 import org.personalcontainers.manager.api.ManagerPeers;
 import org.personalcontainers.manager.encryption.EncryptionKeyHolder;
+import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.events.EventRecord;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerListener;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
@@ -27,14 +30,13 @@ import org.personalcontainers.transport.http.ServerResponse;
 
 /**
  * Connects this manager to its peers. It joins the peer group, rejoins when necessary, broadcasts
- * its events and observations, and caches those of the others. The manager keeps working if it
- * cannot join the group.
+ * its observations, and caches those of the others. The manager keeps working if it cannot join the
+ * group.
  */
 public final class PeerService implements ManagerPeers, AutoCloseable {
   /** How often updates that cause no wake-up, such as a new reconcile pass, are broadcast. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  private static final int MAX_EVENTS_PER_BROADCAST = 200;
   private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
 
   private final NodeName self;
@@ -51,7 +53,6 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   private volatile SortedSet<NodeName> connected = new TreeSet<>();
   private volatile boolean closed;
   private PeerBackoff retry = PeerBackoff.NONE;
-  private long lastBroadcastMark;
 
   /**
    * The components that the service uses.
@@ -84,7 +85,7 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
     this.keyRecovery =
         new EncryptionKeyRecovery(
             dependencies.keyHolder(), dependencies.eventLog(), dependencies.log());
-    this.stateSync = new PeerStateSync(dependencies.eventLog(), observations, dependencies.log());
+    this.stateSync = new PeerStateSync(observations, dependencies.log());
     this.thread = Thread.ofVirtual().name("peer-service").unstarted(this::run);
   }
 
@@ -96,7 +97,6 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   public static PeerService start(
       NodeName self, Dependencies dependencies, Supplier<Optional<PeerConfig>> configSource) {
     PeerService service = new PeerService(self, dependencies, configSource);
-    dependencies.eventLog().onRecord(service::wake);
     service.thread.start();
     return service;
   }
@@ -126,7 +126,6 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
       keyRecovery.reconcile(peerClients());
       stateSync.reconcile(peerClients());
       if (membership.isPresent()) {
-        broadcastEvents(membership.get().group());
         broadcastObservations(membership.get().group());
       }
     } catch (IOException e) {
@@ -182,7 +181,9 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
     if (!reason.equals(retry.failure())) {
       dependencies
           .eventLog()
-          .recordLocal("manager cannot connect to the other managers, retrying: " + reason);
+          .recordLocal(
+              EventType.MANAGER_DISCONNECTED,
+              "manager cannot connect to the other managers, retrying: " + reason);
     }
     retry = retry.afterFailure(System.nanoTime(), reason);
   }
@@ -191,17 +192,6 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
     membership.ifPresent(last -> last.group().close());
     membership = Optional.empty();
     connected = new TreeSet<>();
-  }
-
-  private void broadcastEvents(PeerGroup group) throws IOException {
-    var events = dependencies.eventLog().localAfter(lastBroadcastMark);
-    if (!events.isEmpty()) {
-      int count = Math.min(events.size(), MAX_EVENTS_PER_BROADCAST);
-      group.broadcast(
-          PeerBroadcast.CODEC.write(
-              new PeerBroadcast.Events(events.subList(events.size() - count, events.size()))));
-      lastBroadcastMark = events.getLast().sequence();
-    }
   }
 
   private void broadcastObservations(PeerGroup group) throws IOException {
@@ -234,11 +224,18 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   @Override
   public ServerResponse forward(NodeName to, ServerRequest request, String user)
       throws IOException {
-    PeerGroup group =
-        membership
-            .map(Membership::group)
-            .orElseThrow(() -> new NotForwardedException("not connected to any other manager"));
-    return new PeerClient(group, to).forward(request, user);
+    return client(to).forward(request, user);
+  }
+
+  /** Sends this manager's pending events to the leader. */
+  public void sendEvents(NodeName leader, List<EventRecord> events) throws IOException {
+    client(leader).sendEvents(events);
+  }
+
+  private PeerClient client(NodeName peer) throws NotForwardedException {
+    return membership
+        .map(current -> new PeerClient(current.group(), peer))
+        .orElseThrow(() -> new NotForwardedException("not connected to any other manager"));
   }
 
   /** Handles messages from the group. Only requests can block. */
@@ -264,7 +261,6 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
     public void onBroadcast(NodeName sender, byte[] message) {
       try {
         switch (PeerBroadcast.CODEC.read(message)) {
-          case PeerBroadcast.Events(var events) -> dependencies.eventLog().merge(events);
           case PeerBroadcast.Observations update -> observations.apply(sender, update);
         }
       } catch (DecodeException e) {
@@ -280,9 +276,15 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   private void recordViewChange(SortedSet<NodeName> previous, SortedSet<NodeName> current) {
     if (current.size() > 1 && current.getFirst().equals(self)) {
       String names = current.stream().map(NodeName::value).collect(Collectors.joining(", "));
-      dependencies.eventLog().record(Optional.empty(), "connected managers: " + names);
+      dependencies
+          .eventLog()
+          .record(
+              EventType.MANAGERS_CONNECTED, EventSubject.CLUSTER, "connected managers: " + names);
     } else if (current.size() == 1 && previous.size() > 1) {
-      dependencies.eventLog().recordLocal("manager lost its connection to all other managers");
+      dependencies
+          .eventLog()
+          .recordLocal(
+              EventType.MANAGER_DISCONNECTED, "manager lost its connection to all other managers");
     }
   }
 

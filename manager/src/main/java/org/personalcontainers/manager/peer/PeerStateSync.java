@@ -8,21 +8,18 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.EventLog;
 import org.personalcontainers.manager.peer.PeerRequest.PeerState;
 
 /**
- * Fetches the events and observations of each new peer, retrying until it succeeds. The new peer
- * does the same.
+ * Fetches the observations of each new peer, retrying until it succeeds. The new peer does the
+ * same.
  */
 final class PeerStateSync {
-  private final EventLog eventLog;
   private final ObservationCache observations;
   private final Consumer<String> log;
   private final Map<NodeName, PeerBackoff> pendingPeers = new ConcurrentSkipListMap<>();
 
-  PeerStateSync(EventLog eventLog, ObservationCache observations, Consumer<String> log) {
-    this.eventLog = eventLog;
+  PeerStateSync(ObservationCache observations, Consumer<String> log) {
     this.observations = observations;
     this.log = log;
   }
@@ -52,7 +49,6 @@ final class PeerStateSync {
   private void fetch(PeerClient client, PeerBackoff retry) {
     try {
       PeerState state = client.fetchState();
-      eventLog.merge(state.events());
       state.observations().ifPresent(update -> observations.apply(client.peer(), update));
     } catch (IOException e) {
       String reason = String.valueOf(e.getMessage());
@@ -66,6 +62,6 @@ final class PeerStateSync {
   }
 
   private void logFailure(PeerClient client, String reason) {
-    log.accept("cannot fetch recent events from " + client.peer() + ": " + reason);
+    log.accept("cannot fetch the observations from " + client.peer() + ": " + reason);
   }
 }

@@ -4,15 +4,18 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.api.ClusterAccess;
-import org.personalcontainers.manager.api.EventLog;
 import org.personalcontainers.manager.api.RaftClusterAccess;
 import org.personalcontainers.manager.api.ReconcileRecorder;
 import org.personalcontainers.manager.certificates.AcmeGateway;
 import org.personalcontainers.manager.certificates.CertificateController;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
+import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.events.EventWriter;
 import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.membership.HttpManagerClient;
 import org.personalcontainers.manager.membership.RaftMembershipController;
@@ -33,6 +36,7 @@ final class ClusterRuntime implements AutoCloseable {
   private final ClusterAccess cluster;
   private final RaftMembershipController membership;
   private final PeerService peers;
+  private final EventWriter eventWriter;
   private final CertificateController certificates;
 
   /**
@@ -76,11 +80,14 @@ final class ClusterRuntime implements AutoCloseable {
                 observers.log()),
             () -> remotes.peerDiscovery().config(identity, store.members()));
     store.onChange(peers::wake);
+    this.eventWriter =
+        EventWriter.start(observers.eventLog(), store, peers::sendEvents, observers.log());
     this.reconciler =
         new ReconcilerRuntime(
             store, connector, metrics.timed(new Planner()::plan), metrics, observers.log());
     reconciler.onDiskRollback(
-        (node, message) -> observers.eventLog().record(Optional.of(node), message));
+        (node, message) ->
+            observers.eventLog().record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
     this.cluster = new RaftClusterAccess(store, reconciler::request, observers.recorder(), peers);
     this.membership =
         RaftMembershipController.start(
@@ -91,7 +98,7 @@ final class ClusterRuntime implements AutoCloseable {
             new HttpManagerClient(connector),
             cluster::lastPass,
             observers.stopwatch(),
-            (node, message) -> observers.eventLog().record(Optional.of(node), message),
+            observers.eventLog(),
             observers.log());
     this.certificates =
         CertificateController.start(
@@ -100,7 +107,7 @@ final class ClusterRuntime implements AutoCloseable {
             cluster::change,
             InstantSource.system(),
             cluster::lastPass,
-            message -> observers.eventLog().record(Optional.empty(), message),
+            observers.eventLog(),
             observers.log());
   }
 
@@ -150,6 +157,7 @@ final class ClusterRuntime implements AutoCloseable {
   public void close() {
     certificates.close();
     membership.close();
+    eventWriter.close();
     peers.close();
     opened.store().close();
     reconciler.close();

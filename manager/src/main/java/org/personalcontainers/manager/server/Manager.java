@@ -12,11 +12,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.agents.AgentLogClient;
 import org.personalcontainers.manager.api.ApiWiring;
-import org.personalcontainers.manager.api.EventLog;
 import org.personalcontainers.manager.api.LeaderForwarder;
 import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.manager.api.PlanView;
@@ -24,6 +23,7 @@ import org.personalcontainers.manager.api.ReconcileRecorder;
 import org.personalcontainers.manager.api.ReconcileTracer;
 import org.personalcontainers.manager.api.SpecStackDeployer;
 import org.personalcontainers.manager.certificates.AcmeSubprocess;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.BootstrapEndpoints;
 import org.personalcontainers.manager.join.Bootstrapper;
 import org.personalcontainers.manager.join.JoinKeyRepository;
@@ -51,8 +51,8 @@ public final class Manager implements AutoCloseable {
   private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofMinutes(1);
 
   private static final String DISK_ROLLBACK_MESSAGE =
-      EventList.DISK_ROLLBACK
-          + ": the manager will not vote until it has caught up with the other managers";
+      "disk rollback detected: the manager will not vote until it has caught up with the other"
+          + " managers";
 
   private final ClusterLifecycle lifecycle;
   private final BoundedHttpServer socket;
@@ -92,7 +92,10 @@ public final class Manager implements AutoCloseable {
     ClusterLifecycle lifecycle =
         new ClusterLifecycle(
             new RaftStoreFactory(
-                paths, self, fatalHandler, () -> eventLog.recordLocal(DISK_ROLLBACK_MESSAGE)),
+                paths,
+                self,
+                fatalHandler,
+                () -> eventLog.recordLocal(EventType.DISK_ROLLBACK, DISK_ROLLBACK_MESSAGE)),
             self,
             opened ->
                 new ClusterRuntime(

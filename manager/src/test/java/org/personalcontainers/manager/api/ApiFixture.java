@@ -17,6 +17,7 @@ import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;

@@ -14,8 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
@@ -186,8 +188,9 @@ class ManagerApiTest {
     assertEquals(ApprovalList.State.APPROVED, approved.state());
     assertTrue(
         failedBrick.cluster().state().orElseThrow().ledger().approvals().contains(approved.id()));
-    EventList events = read(EventList.class, get("/v1/events"));
-    assertTrue(events.events().getFirst().text().startsWith("anna approved "));
+    ClusterEvent event = read(EventList.class, get("/v1/events")).all().getFirst();
+    assertEquals(EventType.APPROVAL_GRANTED, event.type());
+    assertEquals(Optional.of(new ClusterEvent.Actor("anna", "local")), event.actor());
     assertEquals(
         404, call("POST", RequestTarget.of("/v1/approvals/nothing"), new byte[0]).status());
   }

@@ -149,14 +149,14 @@ class ManagerPeersTest {
   }
 
   @Test
-  void followerServesEventsLocally() throws InterruptedException {
+  void followerListsItsOwnEventsOnlyWhileDisconnectedFromLeader() throws InterruptedException {
     fixture.cluster().follow(TWO);
-    connectPeers(false, Optional.empty(), ApiFixture.PI1, PI2);
-    assertEquals(0, JsonCodec.of(EventList.class).read(send("/v1/events").body()).events().size());
-    assertEquals(List.of(), forwarded);
     connectPeers(false, Optional.empty(), ApiFixture.PI1);
+    assertEquals(List.of(), JsonCodec.of(EventList.class).read(send("/v1/events").body()).all());
+    assertEquals(List.of(), forwarded);
+    connectPeers(false, Optional.empty(), ApiFixture.PI1, PI2);
     send("/v1/events");
-    assertEquals(List.of(), forwarded, "requests must not be forwarded to a disconnected peer");
+    assertEquals(List.of("anna to pi2: GET /v1/events"), forwarded);
   }
 
   @Test

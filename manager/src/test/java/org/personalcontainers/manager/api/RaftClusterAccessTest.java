@@ -5,16 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.manager.store.Eventually.eventually;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.preview.ValidatingPlanner;
 import org.personalcontainers.manager.reconciler.AgentGateway;
 import org.personalcontainers.manager.reconciler.ClusterState;
@@ -103,11 +104,7 @@ class RaftClusterAccessTest {
       eventually("no pass on a follower", () -> cluster.lastPass().isEmpty());
       assertInstanceOf(StoreResult.NotLeader.class, cluster.write(List.of(write)));
       assertInstanceOf(CommitResult.Rejected.class, cluster.change(change));
-      List<String> events = new ArrayList<>();
-      eventLog
-          .after(0, java.time.Duration.ZERO)
-          .events()
-          .forEach(event -> events.add(event.text()));
+      List<String> events = eventLog.list().all().stream().map(ClusterEvent::message).toList();
       assertTrue(events.getFirst().startsWith("became leader in term "), events.toString());
       assertTrue(events.getLast().startsWith("stopped reconciling"), events.toString());
     }

@@ -2,13 +2,13 @@ package org.personalcontainers.manager.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.ClusterEvent;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.check.PlanInvariant;
 import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.compose.ContentHash;
@@ -22,6 +22,7 @@ import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 
 class ReconcileRecorderTest {
@@ -166,7 +167,7 @@ class ReconcileRecorderTest {
   /** This happens if each disk write takes three seconds. */
   @Test
   void repeatedLeaderRestartsDoNotFloodEventLog() throws Exception {
-    eventLog.recordLocal("something else");
+    eventLog.recordLocal(EventType.DISK_ROLLBACK, "something else");
     for (int attempt = 0; attempt < 600; attempt++) {
       recorder.onLeadershipStarted(7);
       recorder.onLeadershipEnded(attempt % 2 == 0 ? "too slow" : "far too slow");
@@ -182,11 +183,11 @@ class ReconcileRecorderTest {
     assertEquals(List.of(started, stopped + "too slow"), events().subList(4, 6));
   }
 
-  private long invalidPlanEvents() throws InterruptedException {
-    return events().stream().filter(text -> text.startsWith(EventList.INVALID_PLAN)).count();
+  private long invalidPlanEvents() {
+    return eventLog.list(0, event -> event.type() == EventType.INVALID_PLAN).all().size();
   }
 
-  private List<String> events() throws InterruptedException {
-    return eventLog.after(0, Duration.ZERO).events().stream().map(EventList.Event::text).toList();
+  private List<String> events() {
+    return eventLog.list().all().stream().map(ClusterEvent::message).toList();
   }
 }

@@ -12,6 +12,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.Stopwatch;
 
 final class ReconcileTracerTest {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.store.MemberId;
 
 /** Tests the lookup during a change, which can run while this manager has no observations. */
@@ -18,7 +19,9 @@ class StackStateLookupTest {
 
   private final FakeClusterAccess cluster =
       FakeClusterAccess.of(Path.of("src/test/resources/plans/stack-to-remove"));
-  private final ApiContext context = new ApiContext(cluster, InstantSource.system());
+  private final ApiContext context =
+      new ApiContext(
+          cluster, InstantSource.system(), new EventLog(ApiFixture.PI1, InstantSource.system()));
   private final SortedMap<StackName, DesiredStack> before = context.state().stacks();
 
   private Set<StackName> after() {

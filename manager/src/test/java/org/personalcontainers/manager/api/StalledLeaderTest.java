@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.store.DocumentStore;
@@ -73,7 +74,9 @@ class StalledLeaderTest {
 
   private ClusterStatus status(ManagerPeers peers) {
     ClusterAccess cluster = new RaftClusterAccess(store, (change, callback) -> {}, recorder, peers);
-    ApiContext context = new ApiContext(cluster, InstantSource.system());
+    ApiContext context =
+        new ApiContext(
+            cluster, InstantSource.system(), new EventLog(ApiFixture.PI1, InstantSource.system()));
     return new StatusView(cluster, ApiFixture.PI1)
         .of(context.snapshot(), context.leader(ApiFixture.PI1));
   }

@@ -216,6 +216,12 @@ final class CertificateTestCluster {
 
   CertificateController controller(AcmeGateway acme) {
     return CertificateController.createStopped(
-        leader, acme, this::change, () -> now, this::lastPass, events::add, events::add);
+        leader,
+        acme,
+        this::change,
+        () -> now,
+        this::lastPass,
+        (_, _, message) -> events.add(message),
+        events::add);
   }
 }

@@ -60,7 +60,7 @@ final class OutdatedLeaderHandoverTest {
             FIRST,
             new FakeManagers(group),
             Stopwatch.NOOP,
-            (node, message) -> events.add(node + " " + message),
+            (_, subject, message) -> events.add(subject.name() + " " + message),
             events::add);
     handover = new OutdatedLeaderHandover(services, () -> now);
   }
@@ -97,7 +97,7 @@ final class OutdatedLeaderHandoverTest {
             new FakeManagers(group),
             Optional::empty,
             Stopwatch.NOOP,
-            (node, message) -> events.add(node + " " + message),
+            (_, subject, message) -> events.add(subject.name() + " " + message),
             events::add)) {
       eventually("the event is recorded", () -> !events.isEmpty());
     }

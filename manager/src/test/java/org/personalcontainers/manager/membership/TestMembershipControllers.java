@@ -31,7 +31,7 @@ final class TestMembershipControllers {
         client,
         lastPass,
         Stopwatch.NOOP,
-        (node, message) -> events.add(node + " " + message),
+        (_, subject, message) -> events.add(subject.name() + " " + message),
         events::add);
   }
 }

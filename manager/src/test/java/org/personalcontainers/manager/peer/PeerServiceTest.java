@@ -22,18 +22,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.api.ClusterEvent;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.EventLog;
+import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerPeers;
-import org.personalcontainers.manager.api.PeerEvent;
 import org.personalcontainers.manager.encryption.DataEncryptionKey;
 import org.personalcontainers.manager.encryption.EncryptionKeyHolder;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
+import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.events.EventRecord;
 import org.personalcontainers.manager.peer.jgroups.JGroupsPeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerAddress;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerListener;
+import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificateRole;
@@ -61,6 +65,7 @@ class PeerServiceTest {
     private volatile ClusterTls tls;
     private volatile RevokedKeys revokedKeys = RevokedKeys.NONE;
     private PeerService.GroupConnector connector = PeerServiceTest::join;
+    private Optional<ReconcilePass> lastPass = Optional.empty();
     private Optional<PeerService> service = Optional.empty();
 
     TestManager(NodeName node) {
@@ -76,7 +81,7 @@ class PeerServiceTest {
               new PeerService.Dependencies(
                   eventLog,
                   keyHolder,
-                  Optional::empty,
+                  () -> lastPass,
                   (request, user) ->
                       ServerResponse.text(200, node + " handled a request for " + user),
                   connector,
@@ -97,11 +102,11 @@ class PeerServiceTest {
     }
 
     boolean hasEvent(String text) {
-      return eventLog.newest(1_000).stream().map(PeerEvent::text).anyMatch(text::equals);
+      return eventLog.list().all().stream().map(ClusterEvent::message).anyMatch(text::equals);
     }
 
     boolean hasEventContaining(String text) {
-      return eventLog.newest(1_000).stream().anyMatch(event -> event.text().contains(text));
+      return eventLog.list().all().stream().anyMatch(event -> event.message().contains(text));
     }
   }
 
@@ -191,18 +196,17 @@ class PeerServiceTest {
   }
 
   @Test
-  void newPeerReceivesEarlierEvents() throws Exception {
+  void sendsEventsAndRequestsToPeer() throws Exception {
     TestManager one = new TestManager(PI1);
-    one.eventLog.recordLocal("old event");
     one.start();
     TestManager two = new TestManager(PI2);
     two.start();
     awaitConnected(one, two);
-    eventually("it has the old event", () -> two.hasEvent("old event"));
-    two.eventLog.recordLocal("new event");
-    eventually("its own event is broadcast", () -> one.hasEvent("new event"));
-    eventually(
-        "the view change is recorded on both", () -> two.hasEvent("connected managers: pi1, pi2"));
+    two.eventLog.recordLocal(EventType.DISK_ROLLBACK, "new event");
+    ClusterEvent event = two.eventLog.list().all().getLast();
+    two.service().sendEvents(PI1, List.of(new EventRecord(1, event)));
+    assertTrue(one.hasEvent(event.message()));
+    eventually("the view change is recorded", () -> one.hasEvent("connected managers: pi1, pi2"));
 
     ServerResponse response = two.service().forward(PI1, get(), "anna");
     assertEquals(
@@ -215,7 +219,7 @@ class PeerServiceTest {
   @Test
   void retriesLostStateRequest() {
     TestManager one = new TestManager(PI1);
-    one.eventLog.recordLocal("old event");
+    one.lastPass = ApiFixture.of("nothing-to-do").cluster().lastPass();
     one.start();
     eventually("it is alone", () -> one.service().connected().equals(Set.of(PI1)));
     TestManager two = new TestManager(PI2);
@@ -223,8 +227,8 @@ class PeerServiceTest {
         (self, config, listener) ->
             new LossyPeerGroup(join(self, config, listener), new AtomicBoolean());
     two.start();
-    eventually("it has the old event", () -> two.hasEvent("old event"));
-    assertTrue(logs.toString().contains("the request was lost"), logs::toString);
+    eventually("it has the observations", () -> two.service().cachedObservations().isPresent());
+    eventually("the loss is logged", () -> logs.toString().contains("the request was lost"));
   }
 
   @Test

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.acme.AcmeResponse;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -40,9 +41,8 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.api.CachedObservations;
-import org.personalcontainers.manager.api.EventLog;
-import org.personalcontainers.manager.api.PeerEvent;
 import org.personalcontainers.manager.api.ReconcileRecorder;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.preview.FreshNodes;
@@ -245,19 +245,20 @@ final class ClusterGrowthTest {
   }
 
   private static boolean hasLeaderEvent(EventLog eventLog) {
-    return eventLog.newest(1000).stream()
-        .anyMatch(
-            event -> event.origin().equals(PI1) && event.text().contains("became leader in term"));
+    return !eventLog
+        .list(
+            0,
+            event ->
+                event.type() == EventType.LEADER_ELECTED
+                    && event.subject().equals(EventSubject.node(PI1)))
+        .events()
+        .isEmpty();
   }
 
   private void assertNoInvalidPlan() {
     for (EventLog eventLog : eventLogs.values()) {
       assertEquals(
-          List.of(),
-          eventLog.newest(1000).stream()
-              .map(PeerEvent::text)
-              .filter(text -> text.startsWith(EventList.INVALID_PLAN))
-              .toList());
+          List.of(), eventLog.list(0, event -> event.type() == EventType.INVALID_PLAN).all());
     }
   }
 

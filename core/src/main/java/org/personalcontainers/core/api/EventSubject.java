@@ -1,0 +1,44 @@
+package org.personalcontainers.core.api;
+
+import java.util.Locale;
+import org.personalcontainers.core.spec.NodeName;
+
+/**
+ * The object that an event is about.
+ *
+ * @param name empty for the cluster itself
+ */
+public record EventSubject(Kind kind, String name) {
+  public static final EventSubject CLUSTER = new EventSubject(Kind.CLUSTER, "");
+
+  /** The kinds of objects. */
+  public enum Kind {
+    CLUSTER,
+    NODE,
+    STACK,
+    SECRET,
+    CERTIFICATE,
+    APPROVAL,
+    JOIN_KEY,
+    USER;
+
+    public EventSubject named(Object name) {
+      return new EventSubject(this, name.toString());
+    }
+
+    /** Returns the kind as it appears in JSON and in filters, such as {@code join-key}. */
+    public String code() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  public static EventSubject node(NodeName node) {
+    return Kind.NODE.named(node);
+  }
+
+  /** Returns {@code KIND/NAME}, or {@code cluster}. */
+  @Override
+  public String toString() {
+    return name.isEmpty() ? kind.code() : kind.code() + "/" + name;
+  }
+}

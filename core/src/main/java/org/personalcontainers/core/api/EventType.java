@@ -1,0 +1,82 @@
+package org.personalcontainers.core.api;
+
+import static org.personalcontainers.core.api.ClusterEvent.Severity.ERROR;
+import static org.personalcontainers.core.api.ClusterEvent.Severity.INFO;
+import static org.personalcontainers.core.api.ClusterEvent.Severity.WARNING;
+
+import java.util.Locale;
+
+/** What an event reports. The codes are stored and used by clients: never rename or remove one. */
+public enum EventType {
+  CLUSTER_BOOTSTRAPPED(INFO),
+  CLUSTER_RECOVERED(WARNING),
+  SPEC_CHANGED(INFO),
+  /** A bug: the validation of a change threw an exception. */
+  CHANGE_FAILED(ERROR),
+  /** A bug: the plan violates the planner's invariants. Cluster tests fail if this occurs. */
+  INVALID_PLAN(ERROR),
+  APPROVAL_GRANTED(INFO),
+  APPROVAL_EXPIRED(WARNING),
+
+  STEP_COMPLETED(INFO),
+  STEP_SKIPPED(INFO),
+  STEP_RETRYING(WARNING),
+  STEP_FAILED(ERROR),
+
+  NODE_ADMITTED(INFO),
+  NODE_REPLACED(INFO),
+  NODE_UPDATED(INFO),
+  NODE_REMOVED(INFO),
+  /** A node's disk was restored from an old image. */
+  DISK_ROLLBACK(WARNING),
+  JOIN_KEY_CREATED(INFO),
+  JOIN_KEY_REVOKED(INFO),
+
+  LEADER_ELECTED(INFO),
+  LEADER_STOPPED(WARNING),
+  LEADERSHIP_TRANSFERRED(INFO),
+  MANAGER_JOINED(INFO),
+  MANAGER_LEFT(INFO),
+  MANAGER_ADDRESS_CHANGED(INFO),
+  MANAGER_OUTDATED(ERROR),
+  MANAGERS_CONNECTED(INFO),
+  MANAGER_DISCONNECTED(WARNING),
+  ENCRYPTION_KEY_MISSING(ERROR),
+  ENCRYPTION_KEY_RECOVERED(INFO),
+  STATE_MIGRATED(INFO),
+
+  STACK_DEPLOYED(INFO),
+  STACK_ROLLED_BACK(INFO),
+  STACK_STARTED(INFO),
+  STACK_STOPPED(INFO),
+  STACK_REMOVED(INFO),
+  SECRET_SET(INFO),
+  SECRET_ROTATED(INFO),
+  SECRET_REMOVED(INFO),
+
+  CERTIFICATE_ISSUED(INFO),
+  CERTIFICATE_TESTED(INFO),
+  CERTIFICATE_RENEWAL_REQUESTED(INFO),
+  CERTIFICATE_ORDER_WARNING(WARNING),
+  CERTIFICATE_ORDER_FAILED(ERROR),
+  ACME_SERVER_CHANGED(INFO),
+
+  ENROLLMENT_CREATED(INFO),
+  USER_ENROLLED(INFO);
+
+  private final ClusterEvent.Severity severity;
+
+  EventType(ClusterEvent.Severity severity) {
+    this.severity = severity;
+  }
+
+  /** Returns the severity that new events of this type get. */
+  public ClusterEvent.Severity severity() {
+    return severity;
+  }
+
+  /** Returns the code as it appears in JSON and in filters, such as {@code stack-deployed}. */
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
