@@ -66,14 +66,13 @@ abstract class ShopStackFixture {
       Rollout rollout, Optional<ContentHash> content, int running, String error, long version) {
     cluster.stopExecutingSteps();
     ServiceStatus web =
-        new ServiceStatus(
-            "shop:1",
-            content,
-            1,
-            running,
-            rollout,
-            Optional.of(error).filter(text -> !text.isEmpty()),
-            version);
+        ServiceStatus.builder("shop:1")
+            .content(content)
+            .running(running)
+            .rollout(rollout)
+            .error(Optional.of(error).filter(text -> !text.isEmpty()))
+            .version(version)
+            .build();
     StackStatus stack = new StackStatus(new TreeMap<>(java.util.Map.of(WEB, web)));
     for (String node : List.of("pi1", "pi2", "pi3")) {
       NodeName name = new NodeName(node);

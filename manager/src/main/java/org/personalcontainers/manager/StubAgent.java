@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.core.json.AgentProtocol;
@@ -122,24 +121,17 @@ final class StubAgent implements AutoCloseable {
   }
 
   private NodeStatus status() {
-    HostStatus host =
-        new HostStatus(
-            new TreeMap<>(),
-            Optional.empty(),
-            HostStatus.GlusterdUnit.UNCONFIGURED,
-            Optional.empty(),
-            Fact.known(new TreeSet<>()));
-    return new NodeStatus(
-        node,
-        Fact.known(host),
-        Fact.unknown("not observed"),
-        Fact.known(new SwarmMembership.Inactive()),
-        Fact.unknown("not a swarm manager"),
-        Fact.known(new TreeMap<>()),
-        Fact.unknown("glusterd is not running"),
-        Fact.unknown("glusterd is not running"),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new TreeMap<>()));
+    HostStatus host = HostStatus.builder().build();
+    return NodeStatus.builder(node)
+        .host(Fact.known(host))
+        .swarm(Fact.known(new SwarmMembership.Inactive()))
+        .cluster(Fact.unknown("not a swarm manager"))
+        .networks(Fact.known(new TreeMap<>()))
+        .pool(Fact.unknown("glusterd is not running"))
+        .volumes(Fact.unknown("glusterd is not running"))
+        .bricks(Fact.known(new TreeMap<>()))
+        .mounts(Fact.known(new TreeMap<>()))
+        .build();
   }
 
   private ServerResponse handleStep() {

@@ -200,27 +200,11 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
   }
 
   SwarmStackService with(Optional<String> error) {
-    return with(
-        new ServiceStatus(
-            status.image(),
-            status.content(),
-            status.desired(),
-            status.running(),
-            status.rollout(),
-            error,
-            status.version()));
+    return with(status.toBuilder().error(error).build());
   }
 
   SwarmStackService with(int desired, int running, Rollout rollout) {
-    return with(
-        new ServiceStatus(
-            status.image(),
-            status.content(),
-            desired,
-            running,
-            rollout,
-            status.error(),
-            status.version()));
+    return with(status.toBuilder().desired(desired).running(running).rollout(rollout).build());
   }
 
   private SwarmStackService with(ServiceStatus other) {

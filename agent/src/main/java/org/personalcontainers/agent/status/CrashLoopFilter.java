@@ -90,7 +90,11 @@ final class CrashLoopFilter {
   }
 
   private static ServiceStatus masked(ServiceStatus status) {
-    return new ServiceStatus(
-        status.image(), status.content(), 0, 0, Rollout.STEADY, Optional.empty(), status.version());
+    return status.toBuilder()
+        .desired(0)
+        .running(0)
+        .rollout(Rollout.STEADY)
+        .error(Optional.empty())
+        .build();
   }
 }

@@ -35,14 +35,12 @@ class StackInspectorTest extends StackDaemonFixture {
   @Test
   void healthyStacksNeedOneRequest() {
     ServiceStatus expected =
-        new ServiceStatus(
-            "blog:1",
-            Optional.of(new ContentHash(CONTENT)),
-            2,
-            2,
-            Rollout.STEADY,
-            Optional.empty(),
-            41);
+        ServiceStatus.builder("blog:1")
+            .content(Optional.of(new ContentHash(CONTENT)))
+            .desired(2)
+            .running(2)
+            .version(41)
+            .build();
     assertEquals(expected, web(service(2, NO_UPDATE)));
     assertEquals(4, daemon.requests().size());
   }

@@ -24,7 +24,6 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.ServiceStatus;
-import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmStatus;
@@ -201,7 +200,7 @@ class StackStepExecutorTest {
     Optional<ContentHash> previous = Optional.of(new ContentHash("5".repeat(64)));
     services.put(
         new ServiceName("web"),
-        new ServiceStatus("blog:0", previous, 1, 1, Rollout.STEADY, Optional.empty(), 7));
+        ServiceStatus.builder("blog:0").content(previous).version(7).build());
     cluster = cluster.withStack(BLOG, new StackStatus(services));
     assertEquals(
         "fix the compose file and run: pcctl stack deploy FILE --name blog; to roll back instead,"

@@ -22,7 +22,6 @@ import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -63,17 +62,7 @@ class ObservationEndpointTest {
   }
 
   private static NodeStatus status() {
-    return new NodeStatus(
-        new NodeName("pi1"),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""));
+    return NodeStatus.builder(new NodeName("pi1")).build();
   }
 
   /** Sends a request as the leader of the given term. */

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,6 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
-import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmStatus;
@@ -32,8 +30,7 @@ class PollBackoffTest {
 
   static NodeStatus status(int running, long version) {
     ServiceStatus service =
-        new ServiceStatus(
-            "blog:1", Optional.empty(), 3, running, Rollout.STEADY, Optional.empty(), version);
+        ServiceStatus.builder("blog:1").desired(3).running(running).version(version).build();
     StackStatus stack = new StackStatus(new TreeMap<>(Map.of(new ServiceName("web"), service)));
     SortedMap<StackName, StackStatus> stacks = new TreeMap<>();
     stacks.put(new StackName("blog"), stack);

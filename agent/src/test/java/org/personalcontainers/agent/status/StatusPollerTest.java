@@ -66,17 +66,7 @@ class StatusPollerTest {
   }
 
   static NodeStatus status(String reason) {
-    return new NodeStatus(
-        PI1,
-        Fact.unknown(reason),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""),
-        Fact.unknown(""));
+    return NodeStatus.builder(PI1).host(Fact.unknown(reason)).build();
   }
 
   private CompletableFuture<Optional<StatusSnapshot>> fresh() {

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.spec;
 
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The desired state from cluster.yml, with all defaults applied. */
 public record ClusterSpec(
@@ -22,18 +23,96 @@ public record ClusterSpec(
     }
   }
 
+  /** Returns a builder for a cluster without networks, volumes and stacks. */
+  public static Builder builder(ClusterName cluster, SortedMap<NodeName, NodeSpec> nodes) {
+    return new ClusterSpec(
+            cluster,
+            nodes,
+            new ManagerSelection.Auto(),
+            new TreeMap<>(),
+            FirewallMode.ON,
+            new StorageSpec(StorageSpec.Driver.LOCAL, new TreeMap<>()),
+            FailoverSpec.DEFAULT,
+            IngressSpec.DEFAULT,
+            new TreeMap<>())
+        .toBuilder();
+  }
+
   public ClusterSpec withNodes(SortedMap<NodeName, NodeSpec> value) {
-    return new ClusterSpec(
-        cluster, value, managers, networks, firewall, storage, failover, ingress, stacks);
+    return toBuilder().nodes(value).build();
   }
 
-  public ClusterSpec withNetworks(SortedMap<NetworkName, NetworkSpec> value) {
-    return new ClusterSpec(
-        cluster, nodes, managers, value, firewall, storage, failover, ingress, stacks);
+  public Builder toBuilder() {
+    return new Builder(this);
   }
 
-  public ClusterSpec withFirewall(FirewallMode value) {
-    return new ClusterSpec(
-        cluster, nodes, managers, networks, value, storage, failover, ingress, stacks);
+  /** Builds a modified copy. */
+  public static final class Builder {
+    private final ClusterName cluster;
+    private SortedMap<NodeName, NodeSpec> nodes;
+    private ManagerSelection managers;
+    private SortedMap<NetworkName, NetworkSpec> networks;
+    private FirewallMode firewall;
+    private StorageSpec storage;
+    private FailoverSpec failover;
+    private IngressSpec ingress;
+    private SortedMap<StackName, StackSpec> stacks;
+
+    private Builder(ClusterSpec from) {
+      cluster = from.cluster;
+      nodes = from.nodes;
+      managers = from.managers;
+      networks = from.networks;
+      firewall = from.firewall;
+      storage = from.storage;
+      failover = from.failover;
+      ingress = from.ingress;
+      stacks = from.stacks;
+    }
+
+    public Builder nodes(SortedMap<NodeName, NodeSpec> value) {
+      nodes = value;
+      return this;
+    }
+
+    public Builder managers(ManagerSelection value) {
+      managers = value;
+      return this;
+    }
+
+    public Builder networks(SortedMap<NetworkName, NetworkSpec> value) {
+      networks = value;
+      return this;
+    }
+
+    public Builder firewall(FirewallMode value) {
+      firewall = value;
+      return this;
+    }
+
+    public Builder storage(StorageSpec value) {
+      storage = value;
+      return this;
+    }
+
+    public Builder failover(FailoverSpec value) {
+      failover = value;
+      return this;
+    }
+
+    public Builder ingress(IngressSpec value) {
+      ingress = value;
+      return this;
+    }
+
+    public Builder stacks(SortedMap<StackName, StackSpec> value) {
+      stacks = value;
+      return this;
+    }
+
+    public ClusterSpec build() {
+      return new ClusterSpec(
+          cluster, nodes, managers, networks, firewall, storage, failover, ingress, stacks);
+    }
   }
 }

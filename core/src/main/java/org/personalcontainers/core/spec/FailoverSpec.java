@@ -9,6 +9,9 @@ public record FailoverSpec(Duration after) {
    */
   public static final Duration MIN_HEARTBEAT = Duration.ofSeconds(2);
 
+  /** The shortest safe value. */
+  public static final FailoverSpec DEFAULT = new FailoverSpec(MIN_HEARTBEAT.multipliedBy(3));
+
   public FailoverSpec {
     if (after.compareTo(Duration.ZERO) <= 0) {
       throw new IllegalArgumentException("failover.after must be positive");

@@ -20,22 +20,23 @@ public record IngressSpec(
     Optional<CaCertificate> ca,
     Optional<DnsSpec> dns) {
 
+  /** The settings of a cluster.yml without an ingress section. */
+  public static final IngressSpec DEFAULT =
+      new IngressSpec(
+          Optional.empty(),
+          Optional.empty(),
+          new NodeSelection.All(),
+          new Acme.LetsEncrypt(),
+          Challenge.HTTP,
+          Optional.empty(),
+          Optional.empty());
+
   /**
    * The node label that is "false" on nodes that are not ingress nodes, and absent on the others.
    * Ingress services use the constraint {@code node.labels.org.personalcontainers.ingress !=
    * false}.
    */
   public static final LabelName LABEL = new LabelName(LabelName.RESERVED_PREFIX + "ingress");
-
-  /** Creates settings without a custom CA certificate and without DNS zones. */
-  public IngressSpec(
-      Optional<DomainName> domain,
-      Optional<EmailAddress> email,
-      NodeSelection nodes,
-      Acme acme,
-      Challenge challenge) {
-    this(domain, email, nodes, acme, challenge, Optional.empty(), Optional.empty());
-  }
 
   /** Returns whether the node accepts external requests. */
   public boolean isIngressNode(NodeName node) {
@@ -69,5 +70,69 @@ public record IngressSpec(
   public enum Challenge {
     HTTP,
     DNS
+  }
+
+  public Builder toBuilder() {
+    return new Builder(this);
+  }
+
+  /** Builds a modified copy. */
+  public static final class Builder {
+    private Optional<DomainName> domain;
+    private Optional<EmailAddress> email;
+    private NodeSelection nodes;
+    private Acme acme;
+    private Challenge challenge;
+    private Optional<CaCertificate> ca;
+    private Optional<DnsSpec> dns;
+
+    private Builder(IngressSpec from) {
+      domain = from.domain;
+      email = from.email;
+      nodes = from.nodes;
+      acme = from.acme;
+      challenge = from.challenge;
+      ca = from.ca;
+      dns = from.dns;
+    }
+
+    public Builder domain(Optional<DomainName> value) {
+      domain = value;
+      return this;
+    }
+
+    public Builder email(Optional<EmailAddress> value) {
+      email = value;
+      return this;
+    }
+
+    public Builder nodes(NodeSelection value) {
+      nodes = value;
+      return this;
+    }
+
+    public Builder acme(Acme value) {
+      acme = value;
+      return this;
+    }
+
+    public Builder challenge(Challenge value) {
+      challenge = value;
+      return this;
+    }
+
+    public Builder ca(Optional<CaCertificate> value) {
+      ca = value;
+      return this;
+    }
+
+    public Builder dns(Optional<DnsSpec> value) {
+      dns = value;
+      return this;
+    }
+
+    public IngressSpec build() {
+      return new IngressSpec(domain, email, nodes, acme, challenge, ca, dns);
+    }
   }
 }

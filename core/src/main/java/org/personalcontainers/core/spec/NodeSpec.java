@@ -16,4 +16,12 @@ public record NodeSpec(
   public static NodeSpec of(NodeName name, IpAddress address) {
     return new NodeSpec(name, address, new TreeMap<>(), Availability.ACTIVE);
   }
+
+  public NodeSpec withLabels(SortedMap<LabelName, String> value) {
+    return new NodeSpec(name, address, value, availability);
+  }
+
+  public NodeSpec withAvailability(Availability value) {
+    return new NodeSpec(name, address, labels, value);
+  }
 }

@@ -20,6 +20,8 @@ public record VolumeSpec(
     Layout tree,
     Optional<NodeName> arbiter,
     List<NodeName> nodes) {
+  public static final HostPath DEFAULT_BRICKS = new HostPath("/gluster/volumes");
+
   public VolumeSpec {
     if (replicas < 1) {
       throw new IllegalArgumentException("volume " + name + " requires at least one replica");
@@ -36,5 +38,66 @@ public record VolumeSpec(
     /** The directories config, logs, services and private. */
     STANDARD,
     NONE
+  }
+
+  /** Returns a builder for a volume with three replicas and the standard directories. */
+  public static Builder builder(VolumeName name, HostPath mount) {
+    return new VolumeSpec(
+            name, mount, 3, DEFAULT_BRICKS, Layout.STANDARD, Optional.empty(), List.of())
+        .toBuilder();
+  }
+
+  public Builder toBuilder() {
+    return new Builder(this);
+  }
+
+  /** Builds a modified copy. */
+  public static final class Builder {
+    private final VolumeName name;
+    private final HostPath mount;
+    private int replicas;
+    private HostPath bricks;
+    private Layout tree;
+    private Optional<NodeName> arbiter;
+    private List<NodeName> nodes;
+
+    private Builder(VolumeSpec from) {
+      name = from.name;
+      mount = from.mount;
+      replicas = from.replicas;
+      bricks = from.bricks;
+      tree = from.tree;
+      arbiter = from.arbiter;
+      nodes = from.nodes;
+    }
+
+    public Builder replicas(int value) {
+      replicas = value;
+      return this;
+    }
+
+    public Builder bricks(HostPath value) {
+      bricks = value;
+      return this;
+    }
+
+    public Builder tree(Layout value) {
+      tree = value;
+      return this;
+    }
+
+    public Builder arbiter(Optional<NodeName> value) {
+      arbiter = value;
+      return this;
+    }
+
+    public Builder nodes(List<NodeName> value) {
+      nodes = value;
+      return this;
+    }
+
+    public VolumeSpec build() {
+      return new VolumeSpec(name, mount, replicas, bricks, tree, arbiter, nodes);
+    }
   }
 }

@@ -3,6 +3,8 @@ package org.personalcontainers.core.status;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
@@ -34,40 +36,6 @@ public record HostStatus(
     unmounted = unmounted.map(SortedCopies::copy);
   }
 
-  /** Creates the status of a host without a certificate bundle. */
-  public HostStatus(
-      SortedMap<NodeName, IpAddress> hosts,
-      Optional<SortedSet<IpAddress>> firewall,
-      GlusterdUnit glusterd,
-      Optional<GroupId> dockerGid,
-      Fact<SortedSet<HostPath>> unmounted) {
-    this(hosts, firewall, glusterd, dockerGid, unmounted, Optional.empty());
-  }
-
-  public HostStatus withHosts(SortedMap<NodeName, IpAddress> value) {
-    return new HostStatus(value, firewall, glusterd, dockerGid, unmounted, certificates);
-  }
-
-  public HostStatus withFirewall(Optional<SortedSet<IpAddress>> value) {
-    return new HostStatus(hosts, value, glusterd, dockerGid, unmounted, certificates);
-  }
-
-  public HostStatus withGlusterd(GlusterdUnit value) {
-    return new HostStatus(hosts, firewall, value, dockerGid, unmounted, certificates);
-  }
-
-  public HostStatus withDockerGid(GroupId value) {
-    return new HostStatus(hosts, firewall, glusterd, Optional.of(value), unmounted, certificates);
-  }
-
-  public HostStatus withUnmounted(Fact<SortedSet<HostPath>> value) {
-    return new HostStatus(hosts, firewall, glusterd, dockerGid, value, certificates);
-  }
-
-  public HostStatus withCertificates(ContentHash content) {
-    return new HostStatus(hosts, firewall, glusterd, dockerGid, unmounted, Optional.of(content));
-  }
-
   /** Returns the mount point of the unmounted disk that the path is on, if any. */
   public Fact<Optional<HostPath>> missingDisk(HostPath path) {
     return unmounted.map(mountPoints -> mountPoints.stream().filter(path::isWithin).findFirst());
@@ -83,5 +51,74 @@ public record HostStatus(
     UNCONFIGURED,
     /** The managed drop-in is installed and the daemon is running and responsive. */
     CONFIGURED
+  }
+
+  /** Returns a builder for a host on which nothing is configured. */
+  public static Builder builder() {
+    return new HostStatus(
+            new TreeMap<>(),
+            Optional.empty(),
+            GlusterdUnit.UNCONFIGURED,
+            Optional.empty(),
+            Fact.known(new TreeSet<>()),
+            Optional.empty())
+        .toBuilder();
+  }
+
+  public Builder toBuilder() {
+    return new Builder(this);
+  }
+
+  /** Builds a modified copy. */
+  public static final class Builder {
+    private SortedMap<NodeName, IpAddress> hosts;
+    private Optional<SortedSet<IpAddress>> firewall;
+    private GlusterdUnit glusterd;
+    private Optional<GroupId> dockerGid;
+    private Fact<SortedSet<HostPath>> unmounted;
+    private Optional<ContentHash> certificates;
+
+    private Builder(HostStatus from) {
+      hosts = from.hosts;
+      firewall = from.firewall;
+      glusterd = from.glusterd;
+      dockerGid = from.dockerGid;
+      unmounted = from.unmounted;
+      certificates = from.certificates;
+    }
+
+    public Builder hosts(SortedMap<NodeName, IpAddress> value) {
+      hosts = value;
+      return this;
+    }
+
+    public Builder firewall(Optional<SortedSet<IpAddress>> value) {
+      firewall = value;
+      return this;
+    }
+
+    public Builder glusterd(GlusterdUnit value) {
+      glusterd = value;
+      return this;
+    }
+
+    public Builder dockerGid(Optional<GroupId> value) {
+      dockerGid = value;
+      return this;
+    }
+
+    public Builder unmounted(Fact<SortedSet<HostPath>> value) {
+      unmounted = value;
+      return this;
+    }
+
+    public Builder certificates(Optional<ContentHash> value) {
+      certificates = value;
+      return this;
+    }
+
+    public HostStatus build() {
+      return new HostStatus(hosts, firewall, glusterd, dockerGid, unmounted, certificates);
+    }
   }
 }

@@ -19,41 +19,131 @@ public record NodeStatus(
     Fact<SortedMap<VolumeName, BrickRootContent>> bricks,
     Fact<SortedMap<HostPath, MountStatus>> mounts) {
   public NodeStatus withHost(Fact<HostStatus> fact) {
-    return new NodeStatus(
-        node, fact, machine, swarm, cluster, networks, pool, volumes, bricks, mounts);
+    return toBuilder().host(fact).build();
   }
 
   public NodeStatus withSwarm(Fact<SwarmMembership> fact) {
-    return new NodeStatus(
-        node, host, machine, fact, cluster, networks, pool, volumes, bricks, mounts);
+    return toBuilder().swarm(fact).build();
   }
 
   public NodeStatus withCluster(Fact<SwarmStatus> fact) {
-    return new NodeStatus(
-        node, host, machine, swarm, fact, networks, pool, volumes, bricks, mounts);
+    return toBuilder().cluster(fact).build();
   }
 
   public NodeStatus withNetworks(Fact<SortedMap<NetworkName, MacvlanNodeConfig>> fact) {
-    return new NodeStatus(node, host, machine, swarm, cluster, fact, pool, volumes, bricks, mounts);
+    return toBuilder().networks(fact).build();
   }
 
   public NodeStatus withPool(Fact<GlusterPool> fact) {
-    return new NodeStatus(
-        node, host, machine, swarm, cluster, networks, fact, volumes, bricks, mounts);
+    return toBuilder().pool(fact).build();
   }
 
   public NodeStatus withVolumes(Fact<SortedMap<VolumeName, GlusterVolume>> fact) {
-    return new NodeStatus(
-        node, host, machine, swarm, cluster, networks, pool, fact, bricks, mounts);
+    return toBuilder().volumes(fact).build();
   }
 
   public NodeStatus withBricks(Fact<SortedMap<VolumeName, BrickRootContent>> fact) {
-    return new NodeStatus(
-        node, host, machine, swarm, cluster, networks, pool, volumes, fact, mounts);
+    return toBuilder().bricks(fact).build();
   }
 
   public NodeStatus withMounts(Fact<SortedMap<HostPath, MountStatus>> fact) {
+    return toBuilder().mounts(fact).build();
+  }
+
+  /** Returns a builder in which every fact is unknown. */
+  public static Builder builder(NodeName node) {
     return new NodeStatus(
-        node, host, machine, swarm, cluster, networks, pool, volumes, bricks, fact);
+            node,
+            Fact.unknown("not observed"),
+            Fact.unknown("not observed"),
+            Fact.unknown("not observed"),
+            Fact.unknown("not observed"),
+            Fact.unknown("not observed"),
+            Fact.unknown("not observed"),
+            Fact.unknown("not observed"),
+            Fact.unknown("not observed"),
+            Fact.unknown("not observed"))
+        .toBuilder();
+  }
+
+  public Builder toBuilder() {
+    return new Builder(this);
+  }
+
+  /** Builds a modified copy. */
+  public static final class Builder {
+    private final NodeName node;
+    private Fact<HostStatus> host;
+    private Fact<MachineStatus> machine;
+    private Fact<SwarmMembership> swarm;
+    private Fact<SwarmStatus> cluster;
+    private Fact<SortedMap<NetworkName, MacvlanNodeConfig>> networks;
+    private Fact<GlusterPool> pool;
+    private Fact<SortedMap<VolumeName, GlusterVolume>> volumes;
+    private Fact<SortedMap<VolumeName, BrickRootContent>> bricks;
+    private Fact<SortedMap<HostPath, MountStatus>> mounts;
+
+    private Builder(NodeStatus from) {
+      node = from.node;
+      host = from.host;
+      machine = from.machine;
+      swarm = from.swarm;
+      cluster = from.cluster;
+      networks = from.networks;
+      pool = from.pool;
+      volumes = from.volumes;
+      bricks = from.bricks;
+      mounts = from.mounts;
+    }
+
+    public Builder host(Fact<HostStatus> value) {
+      host = value;
+      return this;
+    }
+
+    public Builder machine(Fact<MachineStatus> value) {
+      machine = value;
+      return this;
+    }
+
+    public Builder swarm(Fact<SwarmMembership> value) {
+      swarm = value;
+      return this;
+    }
+
+    public Builder cluster(Fact<SwarmStatus> value) {
+      cluster = value;
+      return this;
+    }
+
+    public Builder networks(Fact<SortedMap<NetworkName, MacvlanNodeConfig>> value) {
+      networks = value;
+      return this;
+    }
+
+    public Builder pool(Fact<GlusterPool> value) {
+      pool = value;
+      return this;
+    }
+
+    public Builder volumes(Fact<SortedMap<VolumeName, GlusterVolume>> value) {
+      volumes = value;
+      return this;
+    }
+
+    public Builder bricks(Fact<SortedMap<VolumeName, BrickRootContent>> value) {
+      bricks = value;
+      return this;
+    }
+
+    public Builder mounts(Fact<SortedMap<HostPath, MountStatus>> value) {
+      mounts = value;
+      return this;
+    }
+
+    public NodeStatus build() {
+      return new NodeStatus(
+          node, host, machine, swarm, cluster, networks, pool, volumes, bricks, mounts);
+    }
   }
 }

@@ -45,4 +45,74 @@ public record ServiceStatus(
   public boolean isHealthy() {
     return rollout == Rollout.STEADY && running >= desired;
   }
+
+  /** Returns a builder for a healthy service with one task. */
+  public static Builder builder(String image) {
+    return new ServiceStatus(image, Optional.empty(), 1, 1, Rollout.STEADY, Optional.empty(), 1)
+        .toBuilder();
+  }
+
+  public Builder toBuilder() {
+    return new Builder(this);
+  }
+
+  /** Builds a modified copy. */
+  public static final class Builder {
+    private String image;
+    private Optional<ContentHash> content;
+    private int desired;
+    private int running;
+    private Rollout rollout;
+    private Optional<String> error;
+    private long version;
+
+    private Builder(ServiceStatus from) {
+      image = from.image;
+      content = from.content;
+      desired = from.desired;
+      running = from.running;
+      rollout = from.rollout;
+      error = from.error;
+      version = from.version;
+    }
+
+    public Builder image(String value) {
+      image = value;
+      return this;
+    }
+
+    public Builder content(Optional<ContentHash> value) {
+      content = value;
+      return this;
+    }
+
+    public Builder desired(int value) {
+      desired = value;
+      return this;
+    }
+
+    public Builder running(int value) {
+      running = value;
+      return this;
+    }
+
+    public Builder rollout(Rollout value) {
+      rollout = value;
+      return this;
+    }
+
+    public Builder error(Optional<String> value) {
+      error = value;
+      return this;
+    }
+
+    public Builder version(long value) {
+      version = value;
+      return this;
+    }
+
+    public ServiceStatus build() {
+      return new ServiceStatus(image, content, desired, running, rollout, error, version);
+    }
+  }
 }

@@ -74,7 +74,8 @@ final class BrickSamples {
   private static UnaryOperator<NodeStatus> unmounted(String... points) {
     TreeSet<HostPath> paths = new TreeSet<>();
     List.of(points).forEach(point -> paths.add(new HostPath(point)));
-    return s -> s.withHost(s.host().map(host -> host.withUnmounted(Fact.known(paths))));
+    return s ->
+        s.withHost(s.host().map(host -> host.toBuilder().unmounted(Fact.known(paths)).build()));
   }
 
   private static InvariantSample createOnUnmountedDisk() {
@@ -96,7 +97,12 @@ final class BrickSamples {
         fresh()
             .update(
                 PI2,
-                s -> s.withHost(s.host().map(host -> host.withUnmounted(Fact.unknown("no fstab")))))
+                s ->
+                    s.withHost(
+                        s.host()
+                            .map(
+                                host ->
+                                    host.toBuilder().unmounted(Fact.unknown("no fstab")).build())))
             .plan(StepFixtures.writeLedger(new LedgerEntry.VolumePending(DOCKER, bricks(1)))),
         fresh().plan(StepFixtures.writeLedger(new LedgerEntry.VolumePending(DOCKER, bricks(1)))));
   }

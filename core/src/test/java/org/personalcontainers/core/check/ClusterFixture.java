@@ -21,13 +21,10 @@ import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.FailoverSpec;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.ManagerSelection;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -205,21 +202,11 @@ final class ClusterFixture {
         nodes.put(node, NodeSpec.of(node, address(node)));
       }
     }
-    return new ClusterSpec(
-        new ClusterName("home"),
-        nodes,
-        new ManagerSelection.Auto(),
-        networks(),
-        firewall,
-        storage(),
-        new FailoverSpec(Duration.ofSeconds(6)),
-        new IngressSpec(
-            Optional.empty(),
-            Optional.empty(),
-            new IngressSpec.NodeSelection.All(),
-            new IngressSpec.Acme.LetsEncrypt(),
-            IngressSpec.Challenge.HTTP),
-        new TreeMap<>());
+    return ClusterSpec.builder(new ClusterName("home"), nodes)
+        .networks(networks())
+        .firewall(firewall)
+        .storage(storage())
+        .build();
   }
 
   private static SortedMap<NetworkName, NetworkSpec> networks() {
@@ -238,15 +225,7 @@ final class ClusterFixture {
   }
 
   private static StorageSpec storage() {
-    VolumeSpec volume =
-        new VolumeSpec(
-            DOCKER,
-            new HostPath("/opt/docker"),
-            3,
-            new HostPath("/gluster/volumes"),
-            VolumeSpec.Layout.STANDARD,
-            Optional.empty(),
-            List.of());
+    VolumeSpec volume = VolumeSpec.builder(DOCKER, new HostPath("/opt/docker")).build();
     TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>();
     volumes.put(DOCKER, volume);
     return new StorageSpec(StorageSpec.Driver.GLUSTER, volumes);

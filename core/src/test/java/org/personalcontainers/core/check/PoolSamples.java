@@ -159,7 +159,7 @@ final class PoolSamples {
   private static HostStatus withoutPi3() {
     TreeMap<NodeName, IpAddress> hosts = new TreeMap<>(StatusFixtures.host().hosts());
     hosts.remove(PI3);
-    return StatusFixtures.host().withHosts(hosts);
+    return StatusFixtures.host().toBuilder().hosts(hosts).build();
   }
 
   private static InvariantSample probeWithoutHostsEntry() {

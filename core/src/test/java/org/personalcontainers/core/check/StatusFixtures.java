@@ -47,17 +47,16 @@ final class StatusFixtures {
   private StatusFixtures() {}
 
   static NodeStatus fresh(NodeName node) {
-    return new NodeStatus(
-        node,
-        Fact.known(host()),
-        Fact.unknown("not observed"),
-        Fact.known(new SwarmMembership.Inactive()),
-        Fact.unknown("not a swarm manager"),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new GlusterPool(peer(node), new TreeMap<>())),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new TreeMap<>()));
+    return NodeStatus.builder(node)
+        .host(Fact.known(host()))
+        .swarm(Fact.known(new SwarmMembership.Inactive()))
+        .cluster(Fact.unknown("not a swarm manager"))
+        .networks(Fact.known(new TreeMap<>()))
+        .pool(Fact.known(new GlusterPool(peer(node), new TreeMap<>())))
+        .volumes(Fact.known(new TreeMap<>()))
+        .bricks(Fact.known(new TreeMap<>()))
+        .mounts(Fact.known(new TreeMap<>()))
+        .build();
   }
 
   static NodeStatus converged(NodeName node) {
@@ -72,17 +71,17 @@ final class StatusFixtures {
   static HostStatus host() {
     TreeMap<NodeName, IpAddress> hosts = new TreeMap<>();
     List.of(PI1, PI2, PI3, PI4).forEach(node -> hosts.put(node, address(node)));
-    return new HostStatus(
-        hosts,
-        Optional.of(new TreeSet<>(hosts.values())),
-        HostStatus.GlusterdUnit.CONFIGURED,
-        Optional.empty(),
-        Fact.known(new TreeSet<>()));
+    return HostStatus.builder()
+        .hosts(hosts)
+        .firewall(Optional.of(new TreeSet<>(hosts.values())))
+        .glusterd(HostStatus.GlusterdUnit.CONFIGURED)
+        .build();
   }
 
   /** Returns the status without the cluster firewall. */
   static NodeStatus withoutFirewall(NodeStatus status) {
-    return status.withHost(status.host().map(host -> host.withFirewall(Optional.empty())));
+    return status.withHost(
+        status.host().map(host -> host.toBuilder().firewall(Optional.empty()).build()));
   }
 
   static SwarmNodeId id(NodeName node) {
@@ -133,21 +132,17 @@ final class StatusFixtures {
         bricks(1).stream()
             .map(location -> new Brick(peer(location.node()), location.path(), Brick.State.ONLINE))
             .toList();
-    return new GlusterVolume(DOCKER, VOLUME, state, 3, 0, bricks, new TreeMap<>(), heals);
+    return GlusterVolume.builder(DOCKER, VOLUME, bricks)
+        .state(state)
+        .replicas(3)
+        .pendingHeals(heals)
+        .build();
   }
 
   static GlusterVolume withBrickOffline(GlusterVolume volume, NodeName node) {
     List<Brick> bricks =
         volume.bricks().stream().map(b -> b.host().equals(peer(node)) ? offline(b) : b).toList();
-    return new GlusterVolume(
-        volume.name(),
-        volume.id(),
-        volume.state(),
-        volume.replicas(),
-        volume.arbiters(),
-        bricks,
-        volume.options(),
-        volume.pendingHeals());
+    return volume.toBuilder().bricks(bricks).build();
   }
 
   /** Returns the volume after the brick on pi3 was replaced with one on pi4. */
@@ -159,8 +154,7 @@ final class StatusFixtures {
             old.bricks().get(0),
             old.bricks().get(1),
             new Brick(peer(PI4), newBrick.path(), Brick.State.ONLINE));
-    return new GlusterVolume(
-        DOCKER, VOLUME, old.state(), 3, 0, bricks, old.options(), old.pendingHeals());
+    return old.toBuilder().bricks(bricks).build();
   }
 
   private static Brick offline(Brick brick) {

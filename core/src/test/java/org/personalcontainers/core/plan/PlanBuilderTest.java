@@ -18,7 +18,6 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.step.Fence;
@@ -49,17 +48,7 @@ class PlanBuilderTest {
   }
 
   private static NodeStatus status() {
-    return new NodeStatus(
-        PI2,
-        Fact.unknown("not observed"),
-        Fact.unknown("not observed"),
-        Fact.unknown("not observed"),
-        Fact.unknown("not observed"),
-        Fact.unknown("not observed"),
-        Fact.unknown("not observed"),
-        Fact.unknown("not observed"),
-        Fact.unknown("not observed"),
-        Fact.unknown("not observed"));
+    return NodeStatus.builder(PI2).build();
   }
 
   private static Plan waiting(Reason reason) {

@@ -198,30 +198,30 @@ final class DriftedCluster {
       SortedMap<NodeName, IpAddress> hosts,
       Optional<SortedSet<IpAddress>> firewall,
       GroupId group) {
-    return new HostStatus(
-        hosts,
-        firewall,
-        HostStatus.GlusterdUnit.CONFIGURED,
-        Optional.of(group),
-        Fact.known(new TreeSet<>()));
+    return HostStatus.builder()
+        .hosts(hosts)
+        .firewall(firewall)
+        .glusterd(HostStatus.GlusterdUnit.CONFIGURED)
+        .dockerGid(Optional.of(group))
+        .build();
   }
 
   private NodeStatus status(int index, Fact<HostStatus> host) {
     NodeName name = names.get(index);
     boolean isMember = isMember(index);
-    return new NodeStatus(
-        name,
-        host,
-        Fact.unknown("not observed"),
-        Fact.known(isMember ? membership(index) : new SwarmMembership.Inactive()),
-        index < 3 ? Fact.known(swarmStatus) : Fact.unknown("not a swarm manager"),
-        Fact.known(networks(index)),
-        index < 3
-            ? Fact.known(pool(name))
-            : Fact.known(new GlusterPool(peer(name), new TreeMap<>())),
-        Fact.known(index < 3 ? volumes() : new TreeMap<>()),
-        Fact.known(index < 3 ? bricks(name) : new TreeMap<>()),
-        Fact.known(hasDrifted(index) ? new TreeMap<>() : mounts()));
+    return NodeStatus.builder(name)
+        .host(host)
+        .swarm(Fact.known(isMember ? membership(index) : new SwarmMembership.Inactive()))
+        .cluster(index < 3 ? Fact.known(swarmStatus) : Fact.unknown("not a swarm manager"))
+        .networks(Fact.known(networks(index)))
+        .pool(
+            index < 3
+                ? Fact.known(pool(name))
+                : Fact.known(new GlusterPool(peer(name), new TreeMap<>())))
+        .volumes(Fact.known(index < 3 ? volumes() : new TreeMap<>()))
+        .bricks(Fact.known(index < 3 ? bricks(name) : new TreeMap<>()))
+        .mounts(Fact.known(hasDrifted(index) ? new TreeMap<>() : mounts()))
+        .build();
   }
 
   /** Every fourth node has not joined yet. */
@@ -278,15 +278,10 @@ final class DriftedCluster {
     TreeMap<VolumeName, GlusterVolume> volumes = new TreeMap<>();
     volumes.put(
         volume.name(),
-        new GlusterVolume(
-            volume.name(),
-            VOLUME,
-            GlusterVolume.State.STARTED,
-            3,
-            0,
-            bricks,
-            new TreeMap<>(),
-            Fact.known(7)));
+        GlusterVolume.builder(volume.name(), VOLUME, bricks)
+            .replicas(3)
+            .pendingHeals(Fact.known(7))
+            .build());
     return volumes;
   }
 

@@ -1,18 +1,13 @@
 package org.personalcontainers.lab.bench;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.FailoverSpec;
-import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.LabelName;
@@ -36,21 +31,12 @@ final class LargeSpec {
   private LargeSpec() {}
 
   static ClusterSpec of(int count) {
-    return new ClusterSpec(
-        new ClusterName("bench"),
-        nodes(count),
-        new ManagerSelection.Listed(new TreeSet<>(List.of(name(0), name(1), name(2)))),
-        networks(),
-        FirewallMode.ON,
-        storage(),
-        new FailoverSpec(Duration.ofSeconds(6)),
-        new IngressSpec(
-            Optional.empty(),
-            Optional.empty(),
-            new IngressSpec.NodeSelection.All(),
-            new IngressSpec.Acme.LetsEncrypt(),
-            IngressSpec.Challenge.HTTP),
-        stacks(count));
+    return ClusterSpec.builder(new ClusterName("bench"), nodes(count))
+        .managers(new ManagerSelection.Listed(new TreeSet<>(List.of(name(0), name(1), name(2)))))
+        .networks(networks())
+        .storage(storage())
+        .stacks(stacks(count))
+        .build();
   }
 
   static NodeName name(int index) {
@@ -79,7 +65,7 @@ final class LargeSpec {
   private static SortedMap<NodeName, NodeSpec> nodes(int count) {
     TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>();
     for (int i = 0; i < count; i++) {
-      nodes.put(name(i), new NodeSpec(name(i), address(i), labels(), Availability.ACTIVE));
+      nodes.put(name(i), NodeSpec.of(name(i), address(i)).withLabels(labels()));
     }
     return nodes;
   }
@@ -105,14 +91,7 @@ final class LargeSpec {
   }
 
   static VolumeSpec volume() {
-    return new VolumeSpec(
-        new VolumeName("docker"),
-        new HostPath("/opt/docker"),
-        3,
-        new HostPath("/gluster/volumes"),
-        VolumeSpec.Layout.STANDARD,
-        Optional.empty(),
-        List.of());
+    return VolumeSpec.builder(new VolumeName("docker"), new HostPath("/opt/docker")).build();
   }
 
   private static StorageSpec storage() {

@@ -63,7 +63,7 @@ sealed interface SpecEdit {
       }
       TreeMap<LabelName, String> labels = new TreeMap<>(old.labels());
       labels.put(label, value);
-      return withNode(spec, new NodeSpec(node, old.address(), labels, old.availability()));
+      return withNode(spec, old.withLabels(labels));
     }
   }
 
@@ -71,9 +71,7 @@ sealed interface SpecEdit {
     @Override
     public ClusterSpec applyTo(ClusterSpec spec) {
       NodeSpec old = spec.nodes().get(node);
-      return old == null
-          ? spec
-          : withNode(spec, new NodeSpec(node, old.address(), old.labels(), availability));
+      return old == null ? spec : withNode(spec, old.withAvailability(availability));
     }
   }
 
@@ -82,14 +80,14 @@ sealed interface SpecEdit {
     public ClusterSpec applyTo(ClusterSpec spec) {
       TreeMap<NetworkName, NetworkSpec> networks = new TreeMap<>(spec.networks());
       networks.putIfAbsent(network.name(), network);
-      return spec.withNetworks(networks);
+      return spec.toBuilder().networks(networks).build();
     }
   }
 
   record FirewallSwitched(FirewallMode firewall) implements SpecEdit {
     @Override
     public ClusterSpec applyTo(ClusterSpec spec) {
-      return spec.withFirewall(firewall);
+      return spec.toBuilder().firewall(firewall).build();
     }
   }
 

@@ -12,7 +12,6 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FailoverSpec;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.LabelName;
@@ -53,16 +52,13 @@ final class SpecGenerator {
     for (int number = 1; number <= size; number++) {
       nodes.put(name(number), node(number));
     }
-    return new ClusterSpec(
-        new ClusterName("home"),
-        nodes,
-        managers(size),
-        networks(),
-        firewall(),
-        storage(size),
-        new FailoverSpec(Duration.ofSeconds(random.between(2, 12))),
-        ingress(),
-        new TreeMap<>());
+    return ClusterSpec.builder(new ClusterName("home"), nodes)
+        .managers(managers(size))
+        .networks(networks())
+        .firewall(firewall())
+        .storage(storage(size))
+        .failover(new FailoverSpec(Duration.ofSeconds(random.between(2, 12))))
+        .build();
   }
 
   private FirewallMode firewall() {
@@ -75,7 +71,7 @@ final class SpecGenerator {
       labels.put(new LabelName(random.pick(LABELS)), "v" + random.between(1, 3));
     }
     NodeSpec plain = plain(number);
-    return new NodeSpec(plain.name(), plain.address(), labels, availability());
+    return plain.withLabels(labels).withAvailability(availability());
   }
 
   private Availability availability() {
@@ -139,22 +135,11 @@ final class SpecGenerator {
 
   private VolumeSpec volume(String name, int size, VolumeSpec.Layout tree) {
     boolean hasArbiter = size >= 3 && random.withProbability(0.2);
-    return new VolumeSpec(
-        new VolumeName(name),
-        new HostPath("/opt/" + name),
-        size < 3 ? 1 : (hasArbiter ? 2 : 3),
-        new HostPath("/gluster/volumes"),
-        tree,
-        hasArbiter ? Optional.of(name(3)) : Optional.empty(),
-        hasArbiter ? List.of(name(1), name(2)) : List.of());
-  }
-
-  private static IngressSpec ingress() {
-    return new IngressSpec(
-        Optional.empty(),
-        Optional.empty(),
-        new IngressSpec.NodeSelection.All(),
-        new IngressSpec.Acme.LetsEncrypt(),
-        IngressSpec.Challenge.HTTP);
+    return VolumeSpec.builder(new VolumeName(name), new HostPath("/opt/" + name))
+        .replicas(size < 3 ? 1 : (hasArbiter ? 2 : 3))
+        .tree(tree)
+        .arbiter(hasArbiter ? Optional.of(name(3)) : Optional.empty())
+        .nodes(hasArbiter ? List.of(name(1), name(2)) : List.of())
+        .build();
   }
 }

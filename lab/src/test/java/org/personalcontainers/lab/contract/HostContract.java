@@ -24,7 +24,6 @@ import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
@@ -62,12 +61,7 @@ abstract class HostContract extends PortContract {
     NodePorts node = nodes().fresh(1).getFirst();
     HostStatus status = awaitKnown(node.host()::status);
     assertEquals(
-        new HostStatus(
-            new TreeMap<>(),
-            Optional.empty(),
-            status.glusterd(),
-            status.dockerGid(),
-            Fact.known(new TreeSet<>())),
+        HostStatus.builder().glusterd(status.glusterd()).dockerGid(status.dockerGid()).build(),
         status);
     assertTrue(dockerGid(node).isPresent());
     assertTrue(awaitKnown(node.host()::bricks).isEmpty());
@@ -105,12 +99,12 @@ abstract class HostContract extends PortContract {
       assertDone(node.host()::configureGlusterd);
     }
     HostStatus expected =
-        new HostStatus(
-            hosts,
-            Optional.of(nodes),
-            HostStatus.GlusterdUnit.CONFIGURED,
-            dockerGid(node),
-            Fact.known(new TreeSet<>()));
+        HostStatus.builder()
+            .hosts(hosts)
+            .firewall(Optional.of(nodes))
+            .glusterd(HostStatus.GlusterdUnit.CONFIGURED)
+            .dockerGid(dockerGid(node))
+            .build();
     assertEquals(expected, awaitKnown(node.host()::status));
     nodes().powerOff(node);
     nodes().boot(node);

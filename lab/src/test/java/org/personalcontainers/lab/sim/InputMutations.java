@@ -69,23 +69,16 @@ final class InputMutations {
   }
 
   private static NodeStatus empty(NodeName name) {
-    return new NodeStatus(
-        name,
-        Fact.known(
-            new HostStatus(
-                new TreeMap<>(),
-                Optional.empty(),
-                HostStatus.GlusterdUnit.UNCONFIGURED,
-                Optional.empty(),
-                Fact.known(new TreeSet<>()))),
-        Fact.unknown("not observed"),
-        Fact.known(new SwarmMembership.Inactive()),
-        Fact.unknown("not a swarm manager"),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new GlusterPool(new PeerId("fresh-" + name), new TreeMap<>())),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new TreeMap<>()));
+    return NodeStatus.builder(name)
+        .host(Fact.known(HostStatus.builder().build()))
+        .swarm(Fact.known(new SwarmMembership.Inactive()))
+        .cluster(Fact.unknown("not a swarm manager"))
+        .networks(Fact.known(new TreeMap<>()))
+        .pool(Fact.known(new GlusterPool(new PeerId("fresh-" + name), new TreeMap<>())))
+        .volumes(Fact.known(new TreeMap<>()))
+        .bricks(Fact.known(new TreeMap<>()))
+        .mounts(Fact.known(new TreeMap<>()))
+        .build();
   }
 
   static PlanningInput unknownIsAbsent(PlanningInput input) {
@@ -94,17 +87,15 @@ final class InputMutations {
 
   private static NodeStatus withoutUnknowns(NodeStatus s) {
     NodeStatus empty = empty(s.node());
-    return new NodeStatus(
-        s.node(),
-        or(s.host(), empty.host()),
-        s.machine(),
-        or(s.swarm(), empty.swarm()),
-        s.cluster(),
-        or(s.networks(), empty.networks()),
-        or(s.pool(), empty.pool()),
-        or(s.volumes(), empty.volumes()),
-        or(s.bricks(), empty.bricks()),
-        or(s.mounts(), empty.mounts()));
+    return s.toBuilder()
+        .host(or(s.host(), empty.host()))
+        .swarm(or(s.swarm(), empty.swarm()))
+        .networks(or(s.networks(), empty.networks()))
+        .pool(or(s.pool(), empty.pool()))
+        .volumes(or(s.volumes(), empty.volumes()))
+        .bricks(or(s.bricks(), empty.bricks()))
+        .mounts(or(s.mounts(), empty.mounts()))
+        .build();
   }
 
   private static <T> Fact<T> or(Fact<T> fact, Fact<T> otherwise) {
@@ -176,12 +167,11 @@ final class InputMutations {
         s ->
             s.withHost(
                 Fact.known(
-                    new HostStatus(
-                        all,
-                        Optional.of(new TreeSet<>(all.values())),
-                        HostStatus.GlusterdUnit.CONFIGURED,
-                        Optional.empty(),
-                        Fact.known(new TreeSet<>())))));
+                    HostStatus.builder()
+                        .hosts(all)
+                        .firewall(Optional.of(new TreeSet<>(all.values())))
+                        .glusterd(HostStatus.GlusterdUnit.CONFIGURED)
+                        .build())));
   }
 
   /**
@@ -240,15 +230,7 @@ final class InputMutations {
         v.bricks().stream()
             .map(brick -> new Brick(brick.host(), brick.path(), Brick.State.ONLINE))
             .toList();
-    return new GlusterVolume(
-        v.name(),
-        v.id(),
-        v.state(),
-        v.replicas(),
-        v.arbiters(),
-        bricks,
-        v.options(),
-        Fact.known(0));
+    return v.toBuilder().bricks(bricks).pendingHeals(Fact.known(0)).build();
   }
 
   /** Reports every unreachable node as unreachable for an hour. */

@@ -100,7 +100,10 @@ final class StorageInputMutations {
   static PlanningInput disksMounted(PlanningInput input) {
     return InputMutations.mapStatuses(
         input,
-        s -> s.withHost(s.host().map(host -> host.withUnmounted(Fact.known(new TreeSet<>())))));
+        s ->
+            s.withHost(
+                s.host()
+                    .map(host -> host.toBuilder().unmounted(Fact.known(new TreeSet<>())).build())));
   }
 
   /** Reports every brick directory as empty. */

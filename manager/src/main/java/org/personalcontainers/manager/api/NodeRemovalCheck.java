@@ -162,18 +162,13 @@ record NodeRemovalCheck(ApiContext context, NodeName node) {
     ClusterSpec spec = context.state().spec();
     TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(spec.nodes());
     nodes.remove(node);
-    return new ClusterSpec(
-        spec.cluster(),
-        nodes,
-        spec.managers(),
-        spec.networks(),
-        spec.firewall(),
-        volumesWithTooFewNodes().findAny().isPresent()
-            ? actualStorage(spec.storage())
-            : spec.storage(),
-        spec.failover(),
-        spec.ingress(),
-        spec.stacks());
+    return spec.toBuilder()
+        .nodes(nodes)
+        .storage(
+            volumesWithTooFewNodes().findAny().isPresent()
+                ? actualStorage(spec.storage())
+                : spec.storage())
+        .build();
   }
 
   /**
@@ -190,13 +185,6 @@ record NodeRemovalCheck(ApiContext context, NodeName node) {
   }
 
   private static VolumeSpec singleReplica(VolumeSpec volume) {
-    return new VolumeSpec(
-        volume.name(),
-        volume.mount(),
-        1,
-        volume.bricks(),
-        volume.tree(),
-        Optional.empty(),
-        List.of());
+    return volume.toBuilder().replicas(1).arbiter(Optional.empty()).nodes(List.of()).build();
   }
 }

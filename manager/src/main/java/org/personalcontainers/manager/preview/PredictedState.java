@@ -118,13 +118,17 @@ final class PredictedState {
     HostStatus host = status.host().ifKnown().orElseThrow();
     HostStatus changed =
         switch (step) {
-          case HostStep.WriteHosts write -> host.withHosts(write.hosts());
-          case HostStep.WriteFirewall write -> host.withFirewall(Optional.of(write.nodes()));
-          case HostStep.RemoveFirewall remove -> host.withFirewall(Optional.empty());
+          case HostStep.WriteHosts write -> host.toBuilder().hosts(write.hosts()).build();
+          case HostStep.WriteFirewall write ->
+              host.toBuilder().firewall(Optional.of(write.nodes())).build();
+          case HostStep.RemoveFirewall remove ->
+              host.toBuilder().firewall(Optional.empty()).build();
           case HostStep.ConfigureGlusterd configure ->
-              host.withGlusterd(HostStatus.GlusterdUnit.CONFIGURED);
-          case HostStep.InstallCertificates install -> host.withCertificates(install.content());
-          case HostStep.SetDockerGid setGid -> host.withDockerGid(setGid.gid());
+              host.toBuilder().glusterd(HostStatus.GlusterdUnit.CONFIGURED).build();
+          case HostStep.InstallCertificates install ->
+              host.toBuilder().certificates(Optional.of(install.content())).build();
+          case HostStep.SetDockerGid setGid ->
+              host.toBuilder().dockerGid(Optional.of(setGid.gid())).build();
         };
     return status.withHost(Fact.known(changed));
   }

@@ -139,15 +139,12 @@ final class StoragePrediction {
     List<Brick> bricks =
         step.bricks().stream().map(location -> brick(location, Brick.State.OFFLINE)).toList();
     GlusterVolume volume =
-        new GlusterVolume(
-            step.volume(),
-            id,
-            GlusterVolume.State.CREATED,
-            bricks.size(),
-            step.arbiters(),
-            bricks,
-            step.options(),
-            Fact.unknown("the volume is not started yet"));
+        GlusterVolume.builder(step.volume(), id, bricks)
+            .state(GlusterVolume.State.CREATED)
+            .arbiters(step.arbiters())
+            .options(step.options())
+            .pendingHeals(Fact.unknown("the volume is not started yet"))
+            .build();
     prediction.updateAll(status -> withVolume(status, volume));
     step.bricks()
         .forEach(location -> putBrick(location, step.volume(), new BrickContent.Claimed(id)));
@@ -202,16 +199,7 @@ final class StoragePrediction {
       GlusterVolume volume, StorageStep.SetVolumeOptions step) {
     TreeMap<String, String> options = new TreeMap<>(volume.options());
     options.putAll(step.options());
-    return new GlusterVolume(
-        volume.name(),
-        volume.id(),
-        volume.state(),
-        volume.replicas(),
-        volume.arbiters(),
-        volume.bricks(),
-        options,
-        volume.pendingHeals(),
-        volume.selfHealOffline());
+    return volume.toBuilder().options(options).build();
   }
 
   private static GlusterVolume started(GlusterVolume volume) {
@@ -242,15 +230,12 @@ final class StoragePrediction {
   /** Returns the volume with all self-heal daemons running and no pending heals. */
   private static GlusterVolume with(
       GlusterVolume volume, GlusterVolume.State state, List<Brick> bricks) {
-    return new GlusterVolume(
-        volume.name(),
-        volume.id(),
-        state,
-        volume.replicas(),
-        volume.arbiters(),
-        bricks,
-        volume.options(),
-        Fact.known(0));
+    return volume.toBuilder()
+        .state(state)
+        .bricks(bricks)
+        .pendingHeals(Fact.known(0))
+        .selfHealOffline(Optional.empty())
+        .build();
   }
 
   private void replace(StorageStep.ReplaceBrick step) {

@@ -158,8 +158,7 @@ final class SwarmPrediction {
   }
 
   private static ServiceStatus running(ContentHash content) {
-    return new ServiceStatus(
-        "(new)", Optional.of(content), 1, 1, ServiceStatus.Rollout.STEADY, Optional.empty(), 1);
+    return ServiceStatus.builder("(new)").content(Optional.of(content)).build();
   }
 
   private SwarmStatus view(NodeName node) {

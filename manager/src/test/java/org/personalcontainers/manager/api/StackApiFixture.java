@@ -149,14 +149,12 @@ final class StackApiFixture {
 
   private static ServiceStatus changed(
       ServiceStatus before, Rollout rollout, Optional<ContentHash> content) {
-    return new ServiceStatus(
-        before.image(),
-        content,
-        before.desired(),
-        before.running(),
-        rollout,
-        Optional.of("exit code 1"),
-        before.version() + 1);
+    return before.toBuilder()
+        .content(content)
+        .rollout(rollout)
+        .error(Optional.of("exit code 1"))
+        .version(before.version() + 1)
+        .build();
   }
 
   /** The swarm loses its leader, so its stacks are unknown. */

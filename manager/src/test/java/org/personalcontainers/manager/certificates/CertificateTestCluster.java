@@ -66,27 +66,11 @@ final class CertificateTestCluster {
 
   private static IngressSpec ingress(
       Optional<EmailAddress> email, IngressSpec.Challenge challenge, Optional<DnsSpec> dns) {
-    return new IngressSpec(
-        Optional.empty(),
-        email,
-        new IngressSpec.NodeSelection.All(),
-        new IngressSpec.Acme.LetsEncrypt(),
-        challenge,
-        Optional.empty(),
-        dns);
+    return IngressSpec.DEFAULT.toBuilder().email(email).challenge(challenge).dns(dns).build();
   }
 
   private static ClusterSpec with(ClusterSpec spec, IngressSpec ingress) {
-    return new ClusterSpec(
-        spec.cluster(),
-        spec.nodes(),
-        spec.managers(),
-        spec.networks(),
-        spec.firewall(),
-        spec.storage(),
-        spec.failover(),
-        ingress,
-        spec.stacks());
+    return spec.toBuilder().ingress(ingress).build();
   }
 
   void setChallenge(IngressSpec.Challenge challenge, Optional<DnsSpec> dns) {
@@ -97,9 +81,7 @@ final class CertificateTestCluster {
 
   void setAcmeServer(IngressSpec.Acme server) {
     IngressSpec old = state().spec().ingress();
-    IngressSpec next =
-        new IngressSpec(
-            old.domain(), old.email(), old.nodes(), server, old.challenge(), old.ca(), old.dns());
+    IngressSpec next = old.toBuilder().acme(server).build();
     ClusterSpec spec = with(state().spec(), next);
     change(state -> new StateChangeRequest.Proposal.Accepted(state.withSpec(spec), List.of()));
   }
@@ -209,7 +191,10 @@ final class CertificateTestCluster {
             .map(
                 hash ->
                     status.withHost(
-                        Fact.known(status.host().ifKnown().orElseThrow().withCertificates(hash))))
+                        Fact.known(
+                            status.host().ifKnown().orElseThrow().toBuilder()
+                                .certificates(Optional.of(hash))
+                                .build())))
             .orElse(status),
         List.of());
   }

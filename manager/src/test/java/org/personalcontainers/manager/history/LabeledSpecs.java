@@ -26,7 +26,7 @@ public final class LabeledSpecs {
     NodeSpec node = java.util.Objects.requireNonNull(nodes.get(name));
     TreeMap<LabelName, String> labels = new TreeMap<>(node.labels());
     labels.put(new LabelName("more"), "it's \"so\"");
-    nodes.put(name, new NodeSpec(name, node.address(), labels, node.availability()));
+    nodes.put(name, node.withLabels(labels));
     return spec.withNodes(nodes);
   }
 }

@@ -77,16 +77,9 @@ final class LeadershipTransferTest {
   static PlanningInput inputWithManagers(int nodes, Ledger ledger, NodeName... desired) {
     ClusterSpec spec = FreshNodes.spec(nodes);
     return new PlanningInput(
-        new ClusterSpec(
-            spec.cluster(),
-            spec.nodes(),
-            new ManagerSelection.Listed(new TreeSet<>(List.of(desired))),
-            spec.networks(),
-            spec.firewall(),
-            spec.storage(),
-            spec.failover(),
-            spec.ingress(),
-            spec.stacks()),
+        spec.toBuilder()
+            .managers(new ManagerSelection.Listed(new TreeSet<>(List.of(desired))))
+            .build(),
         FreshNodes.input(nodes).observations(),
         ledger);
   }

@@ -43,9 +43,10 @@ class GlusterdUnitPlanningTest {
             .host()
             .map(
                 current ->
-                    current
-                        .withFirewall(firewall)
-                        .withGlusterd(HostStatus.GlusterdUnit.UNCONFIGURED));
+                    current.toBuilder()
+                        .firewall(firewall)
+                        .glusterd(HostStatus.GlusterdUnit.UNCONFIGURED)
+                        .build());
     NodeStatus stopped = status.withHost(host).withPool(Fact.unknown("glusterd does not respond"));
     TreeMap<NodeName, Observation> observed = new TreeMap<>(before.observations());
     observed.put(PI1, new Observation.Reachable(stopped, List.of()));

@@ -71,15 +71,7 @@ class VolumeAccessTest {
     TreeMap<VolumeName, GlusterVolume> all = new TreeMap<>(volumes);
     all.replaceAll(
         (name, volume) ->
-            new GlusterVolume(
-                name,
-                volume.id(),
-                volume.state(),
-                volume.replicas(),
-                volume.arbiters(),
-                volume.bricks(),
-                new TreeMap<>(Map.of(AUTH_ALLOW, allowed)),
-                volume.pendingHeals()));
+            volume.toBuilder().options(new TreeMap<>(Map.of(AUTH_ALLOW, allowed))).build());
     return all;
   }
 
@@ -95,17 +87,18 @@ class VolumeAccessTest {
 
   @Test
   void waitsForHostsFile() {
-    assertFalse(plansMount(onNewHosts(host -> host.withHosts(new TreeMap<>()))));
+    assertFalse(plansMount(onNewHosts(host -> host.toBuilder().hosts(new TreeMap<>()).build())));
   }
 
   @Test
   void waitsForFirewallIfEnabled() {
-    PlanningInput withoutFirewall = onNewHosts(host -> host.withFirewall(Optional.empty()));
+    PlanningInput withoutFirewall =
+        onNewHosts(host -> host.toBuilder().firewall(Optional.empty()).build());
     assertFalse(plansMount(withoutFirewall));
     assertTrue(
         plansMount(
             new PlanningInput(
-                withoutFirewall.spec().withFirewall(FirewallMode.OFF),
+                withoutFirewall.spec().toBuilder().firewall(FirewallMode.OFF).build(),
                 withoutFirewall.observations(),
                 withoutFirewall.ledger())));
   }
@@ -113,8 +106,8 @@ class VolumeAccessTest {
   /** Its hosts file can be read-only, and its kernel can lack firewall support. */
   @Test
   void doesNotDelayExistingMember() {
-    assertTrue(plansMount(onHosts(host -> host.withHosts(new TreeMap<>()))));
-    assertTrue(plansMount(onHosts(host -> host.withFirewall(Optional.empty()))));
+    assertTrue(plansMount(onHosts(host -> host.toBuilder().hosts(new TreeMap<>()).build())));
+    assertTrue(plansMount(onHosts(host -> host.toBuilder().firewall(Optional.empty()).build())));
   }
 
   /** Patterns and names that the operator set can allow the node. */

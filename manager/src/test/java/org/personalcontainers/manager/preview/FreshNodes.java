@@ -1,24 +1,18 @@
 package org.personalcontainers.manager.preview;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.FailoverSpec;
-import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.ManagerSelection;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -49,25 +43,18 @@ public final class FreshNodes {
   }
 
   public static NodeStatus status(NodeName node) {
-    HostStatus host =
-        new HostStatus(
-            new TreeMap<>(),
-            Optional.empty(),
-            HostStatus.GlusterdUnit.UNCONFIGURED,
-            Optional.empty(),
-            Fact.known(new TreeSet<>()));
+    HostStatus host = HostStatus.builder().build();
     GlusterPool pool = new GlusterPool(new PeerId("peer-" + node), new TreeMap<>());
-    return new NodeStatus(
-        node,
-        Fact.known(host),
-        Fact.unknown("not observed"),
-        Fact.known(new SwarmMembership.Inactive()),
-        Fact.unknown("not a swarm manager"),
-        Fact.known(new TreeMap<>()),
-        Fact.known(pool),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new TreeMap<>()),
-        Fact.known(new TreeMap<>()));
+    return NodeStatus.builder(node)
+        .host(Fact.known(host))
+        .swarm(Fact.known(new SwarmMembership.Inactive()))
+        .cluster(Fact.unknown("not a swarm manager"))
+        .networks(Fact.known(new TreeMap<>()))
+        .pool(Fact.known(pool))
+        .volumes(Fact.known(new TreeMap<>()))
+        .bricks(Fact.known(new TreeMap<>()))
+        .mounts(Fact.known(new TreeMap<>()))
+        .build();
   }
 
   public static ClusterSpec spec(int count) {
@@ -77,21 +64,10 @@ public final class FreshNodes {
       NodeName name = new NodeName("pi" + i);
       nodes.put(name, NodeSpec.of(name, new IpAddress("192.168.1." + (10 + i))));
     }
-    return new ClusterSpec(
-        new ClusterName("home"),
-        nodes,
-        new ManagerSelection.Auto(),
-        networks(),
-        FirewallMode.ON,
-        storage(replicated),
-        new FailoverSpec(Duration.ofSeconds(6)),
-        new IngressSpec(
-            Optional.empty(),
-            Optional.empty(),
-            new IngressSpec.NodeSelection.All(),
-            new IngressSpec.Acme.LetsEncrypt(),
-            IngressSpec.Challenge.HTTP),
-        new TreeMap<>());
+    return ClusterSpec.builder(new ClusterName("home"), nodes)
+        .networks(networks())
+        .storage(storage(replicated))
+        .build();
   }
 
   private static SortedMap<NetworkName, NetworkSpec> networks() {
@@ -116,14 +92,7 @@ public final class FreshNodes {
   private static StorageSpec storage(boolean replicated) {
     VolumeName name = new VolumeName("docker");
     VolumeSpec volume =
-        new VolumeSpec(
-            name,
-            new HostPath("/opt/docker"),
-            replicated ? 3 : 1,
-            new HostPath("/gluster/volumes"),
-            VolumeSpec.Layout.STANDARD,
-            Optional.empty(),
-            List.of());
+        VolumeSpec.builder(name, new HostPath("/opt/docker")).replicas(replicated ? 3 : 1).build();
     TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>();
     volumes.put(name, volume);
     return new StorageSpec(

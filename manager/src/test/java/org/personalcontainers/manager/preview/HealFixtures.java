@@ -13,17 +13,7 @@ public final class HealFixtures {
   public static SortedMap<VolumeName, GlusterVolume> withPendingHeals(
       Fact<Integer> heals, SortedMap<VolumeName, GlusterVolume> volumes) {
     TreeMap<VolumeName, GlusterVolume> all = new TreeMap<>(volumes);
-    all.replaceAll(
-        (name, volume) ->
-            new GlusterVolume(
-                name,
-                volume.id(),
-                volume.state(),
-                volume.replicas(),
-                volume.arbiters(),
-                volume.bricks(),
-                volume.options(),
-                heals));
+    all.replaceAll((name, volume) -> volume.toBuilder().pendingHeals(heals).build());
     return all;
   }
 }

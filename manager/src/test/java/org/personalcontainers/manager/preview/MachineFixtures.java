@@ -30,16 +30,6 @@ public final class MachineFixtures {
 
   /** Returns the node status with the given machine status. */
   public static NodeStatus withMachine(MachineStatus machine, NodeStatus status) {
-    return new NodeStatus(
-        status.node(),
-        status.host(),
-        Fact.known(machine),
-        status.swarm(),
-        status.cluster(),
-        status.networks(),
-        status.pool(),
-        status.volumes(),
-        status.bricks(),
-        status.mounts());
+    return status.toBuilder().machine(Fact.known(machine)).build();
   }
 }

@@ -89,16 +89,7 @@ final class ClusterGrowthTest {
     ClusterSpec spec = FreshNodes.spec(NODES);
     SortedMap<NodeName, NodeSpec> nodes = new TreeMap<>();
     spec.nodes().keySet().forEach(name -> nodes.put(name, NodeSpec.of(name, address(name))));
-    return new ClusterSpec(
-        spec.cluster(),
-        nodes,
-        spec.managers(),
-        spec.networks(),
-        spec.firewall(),
-        spec.storage(),
-        spec.failover(),
-        spec.ingress(),
-        spec.stacks());
+    return spec.withNodes(nodes);
   }
 
   /** Each node has its own loopback address. */

@@ -117,7 +117,11 @@ final class ReconcilerRuntimeTest implements ReconcileListener {
   private static Observation.Reachable observationWithFirewall() {
     NodeStatus fresh = FreshNodes.status(PI1);
     Fact<HostStatus> host =
-        fresh.host().map(hostStatus -> hostStatus.withFirewall(Optional.of(new TreeSet<>())));
+        fresh
+            .host()
+            .map(
+                hostStatus ->
+                    hostStatus.toBuilder().firewall(Optional.of(new TreeSet<>())).build());
     return new Observation.Reachable(fresh.withHost(host), List.of());
   }
 

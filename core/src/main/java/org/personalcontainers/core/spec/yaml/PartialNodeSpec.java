@@ -17,7 +17,8 @@ record PartialNodeSpec(
     SortedMap<LabelName, String> labels,
     Optional<Availability> availability) {
   NodeSpec spec() {
-    return new NodeSpec(
-        name.orElseThrow(), address.orElseThrow(), labels, availability.orElseThrow());
+    return NodeSpec.of(name.orElseThrow(), address.orElseThrow())
+        .withLabels(labels)
+        .withAvailability(availability.orElseThrow());
   }
 }

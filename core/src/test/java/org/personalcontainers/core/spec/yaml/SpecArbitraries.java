@@ -83,16 +83,15 @@ final class SpecArbitraries {
             stacks())
         .as(
             (cluster, nodes, managers, networks, storage, after, ingress, stacks) ->
-                new ClusterSpec(
-                    new ClusterName(cluster),
-                    nodes,
-                    managers,
-                    networks,
-                    storage.firewall(),
-                    storage.storage(),
-                    new FailoverSpec(after),
-                    ingress,
-                    stacks));
+                ClusterSpec.builder(new ClusterName(cluster), nodes)
+                    .managers(managers)
+                    .networks(networks)
+                    .firewall(storage.firewall())
+                    .storage(storage.storage())
+                    .failover(new FailoverSpec(after))
+                    .ingress(ingress)
+                    .stacks(stacks)
+                    .build());
   }
 
   private record FirewallAndStorage(FirewallMode firewall, StorageSpec storage) {}
@@ -124,7 +123,10 @@ final class SpecArbitraries {
     SortedMap<NodeName, NodeSpec> nodes = new TreeMap<>();
     for (int i = 0; i < names.size(); i++) {
       IpAddress address = new IpAddress(addresses.get(i));
-      NodeSpec node = new NodeSpec(names.get(i), address, labels.get(i), availabilities.get(i));
+      NodeSpec node =
+          NodeSpec.of(names.get(i), address)
+              .withLabels(labels.get(i))
+              .withAvailability(availabilities.get(i));
       nodes.put(node.name(), node);
     }
     return nodes;
@@ -251,14 +253,13 @@ final class SpecArbitraries {
       if (nodes.size() < replicas + arbiters) {
         return SINGLE.volume(name, nodes);
       }
-      return new VolumeSpec(
-          new VolumeName(name),
-          new HostPath("/srv/" + name),
-          replicas,
-          new HostPath(placed ? "/data/bricks" : "/gluster/volumes"),
-          placed ? VolumeSpec.Layout.STANDARD : VolumeSpec.Layout.NONE,
-          arbiters == 0 ? Optional.empty() : Optional.of(nodes.getLast()),
-          placed ? nodes.subList(0, replicas) : List.of());
+      return VolumeSpec.builder(new VolumeName(name), new HostPath("/srv/" + name))
+          .replicas(replicas)
+          .bricks(new HostPath(placed ? "/data/bricks" : "/gluster/volumes"))
+          .tree(placed ? VolumeSpec.Layout.STANDARD : VolumeSpec.Layout.NONE)
+          .arbiter(arbiters == 0 ? Optional.empty() : Optional.of(nodes.getLast()))
+          .nodes(placed ? nodes.subList(0, replicas) : List.of())
+          .build();
     }
   }
 
@@ -288,14 +289,14 @@ final class SpecArbitraries {
             DnsArbitraries.any())
         .as(
             (domain, email, nodes, server, dnsSettings) ->
-                new IngressSpec(
-                    domain,
-                    email,
-                    nodes,
-                    server,
-                    dnsSettings.challenge(),
-                    Optional.empty(),
-                    dnsSettings.dns()));
+                IngressSpec.DEFAULT.toBuilder()
+                    .domain(domain)
+                    .email(email)
+                    .nodes(nodes)
+                    .acme(server)
+                    .challenge(dnsSettings.challenge())
+                    .dns(dnsSettings.dns())
+                    .build());
   }
 
   private static Arbitrary<SortedMap<StackName, StackSpec>> stacks() {

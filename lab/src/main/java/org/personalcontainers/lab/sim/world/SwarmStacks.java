@@ -20,7 +20,6 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.status.ServiceStatus;
-import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
 
@@ -71,8 +70,7 @@ final class SwarmStacks {
   private static ServiceStatus service(
       ComposeService service, @Nullable ServiceStatus running, long version) {
     ServiceStatus created =
-        new ServiceStatus(
-            service.image(), content(service), 1, 1, Rollout.STEADY, Optional.empty(), version);
+        ServiceStatus.builder(service.image()).content(content(service)).version(version).build();
     return running != null && running.content().equals(created.content()) ? running : created;
   }
 
