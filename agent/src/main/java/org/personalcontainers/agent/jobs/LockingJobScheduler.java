@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.step.NodeStep;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepResult;
 
 /** A job scheduler that runs each job on its own thread. */
@@ -90,7 +89,7 @@ public final class LockingJobScheduler implements JobScheduler {
   }
 
   private static String describe(RunningJob job) {
-    return "\"" + StepDescriptions.action(job.request().step()) + "\"";
+    return "\"" + job.request().step().action() + "\"";
   }
 
   private JobWaiter startIfFree(JobRequest request) {

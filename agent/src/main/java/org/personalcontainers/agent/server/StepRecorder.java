@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.personalcontainers.agent.jobs.JobScheduler;
 import org.personalcontainers.agent.jobs.LockingJobScheduler;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepResult;
 
 /** Logs the start and end of each step, and counts the outcomes for the metrics. */
@@ -47,7 +46,7 @@ public final class StepRecorder implements LockingJobScheduler.Listener {
 
   /** Describes only the step, because the request's payload can contain secrets. */
   private static String describeStep(JobScheduler.JobRequest request) {
-    return StepDescriptions.of(request.step());
+    return request.step().description();
   }
 
   @Override

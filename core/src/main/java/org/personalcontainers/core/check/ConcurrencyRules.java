@@ -107,7 +107,7 @@ final class ConcurrencyRules {
   private void checkDisruptions(List<Step> steps) {
     Optional<Step> first = Optional.empty();
     for (Step step : steps) {
-      if (ImpactClassifier.of(step) != Impact.SAFE) {
+      if (step.impact() != Impact.SAFE) {
         first.ifPresent(
             other ->
                 violations.add(

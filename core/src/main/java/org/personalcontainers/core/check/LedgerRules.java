@@ -52,14 +52,7 @@ final class LedgerRules {
       case SwarmStep.DeployStack deploy -> requireCreated(deploy, deploy.swarm());
       case SwarmStep.RemoveStack remove -> requireCreated(remove, remove.swarm());
       case SwarmStep.CreateMacvlanRange create -> checkRange(create);
-      case SwarmStep.AbandonJoin abandon -> {}
-      case SwarmStep.LeaveSwarm leave -> {}
-      case SwarmStep.RestartDocker restart -> {}
-      case SwarmStep.LabelNode label -> {}
-      case SwarmStep.SetAvailability set -> {}
-      case SwarmStep.PromoteNode promote -> {}
-      case SwarmStep.DemoteNode demote -> {}
-      case SwarmStep.RemoveMember remove -> {}
+      default -> {}
     }
   }
 
@@ -112,7 +105,6 @@ final class LedgerRules {
           idMismatch(restore, restore.node() + " is not recorded with this peer UUID");
         }
       }
-      case StorageStep.ResetPeer reset -> {}
       case StorageStep.CompleteHandshake complete -> {
         if (!context.isRecorded(complete.peer(), complete.expected())) {
           idMismatch(complete, complete.peer() + " is not recorded with this peer UUID");
@@ -126,8 +118,7 @@ final class LedgerRules {
       case StorageStep.StartBrick start -> requireCreated(start, start.volume(), start.expected());
       case StorageStep.HealVolume heal -> requireCreated(heal, heal.volume(), heal.expected());
       case StorageStep.ReplaceBrick replace -> checkReplace(replace);
-      case StorageStep.MountVolume mount -> {}
-      case StorageStep.CreateDirectories directories -> {}
+      default -> {}
     }
   }
 

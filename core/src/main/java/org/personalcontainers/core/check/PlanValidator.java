@@ -59,24 +59,9 @@ public final class PlanValidator {
       return;
     }
     switch (nodeStep) {
-      case HostStep step -> checkHost(step, status.get());
+      case HostStep step -> violations.requireKnown(status.get().host(), "host status", step);
       case SwarmStep step -> new SwarmRules(context, violations).check(step, status.get());
       case StorageStep step -> new StorageRules(context, violations).check(step, status.get());
     }
-  }
-
-  private void checkHost(HostStep step, NodeStatus status) {
-    switch (step) {
-      case HostStep.WriteHosts hosts -> requireHostStatus(hosts, status);
-      case HostStep.WriteFirewall firewall -> requireHostStatus(firewall, status);
-      case HostStep.RemoveFirewall firewall -> requireHostStatus(firewall, status);
-      case HostStep.ConfigureGlusterd glusterd -> requireHostStatus(glusterd, status);
-      case HostStep.InstallCertificates install -> requireHostStatus(install, status);
-      case HostStep.SetDockerGid setGid -> requireHostStatus(setGid, status);
-    }
-  }
-
-  private void requireHostStatus(HostStep step, NodeStatus status) {
-    violations.requireKnown(status.host(), "host status", step);
   }
 }

@@ -41,9 +41,7 @@ final class UnmanagedResourceRules {
       case HostStep.WriteFirewall write -> requireFirewallMode(step, FirewallMode.ON);
       case HostStep.RemoveFirewall remove -> requireFirewallMode(step, FirewallMode.OFF);
       case HostStep.InstallCertificates install -> checkCertificates(install);
-      case HostStep.WriteHosts hosts -> {}
-      case HostStep.ConfigureGlusterd glusterd -> {}
-      case HostStep.SetDockerGid setGid -> {}
+      default -> {}
     }
   }
 
@@ -138,11 +136,7 @@ final class UnmanagedResourceRules {
               PlanInvariant.NOT_IN_SPEC, step, "this stack should not be stopped or removed");
         }
       }
-      case SwarmStep.InitSwarm init -> {}
-      case SwarmStep.AbandonJoin abandon -> {}
-      case SwarmStep.LeaveSwarm leave -> {}
-      case SwarmStep.RestartDocker restart -> {}
-      case SwarmStep.SetHeartbeat heartbeat -> {}
+      default -> {}
     }
   }
 
@@ -150,9 +144,6 @@ final class UnmanagedResourceRules {
     requireNode(step, step.node());
     switch (step) {
       case StorageStep.ProbePeer probe -> requireNode(step, probe.peer());
-      case StorageStep.RestorePeer restore -> {}
-      case StorageStep.ResetPeer reset -> {}
-      case StorageStep.CompleteHandshake complete -> {}
       case StorageStep.CreateBrick createBrick -> requireVolume(step, createBrick.volume());
       case StorageStep.CreateVolume create -> {
         requireVolume(step, create.volume());
@@ -171,6 +162,7 @@ final class UnmanagedResourceRules {
       case StorageStep.HealVolume heal -> requireVolume(step, heal.volume());
       case StorageStep.MountVolume mount -> requireVolume(step, mount.volume());
       case StorageStep.CreateDirectories directories -> requireVolume(step, directories.volume());
+      default -> {}
     }
   }
 

@@ -4,19 +4,23 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.step.Step;
 
 /**
  * Derives approval IDs. An approval is bound to one step, including the IDs in it, and to one spec
- * revision.
+ * revision. The ID hashes the JSON encoding of the step, which is stable across versions.
  */
 public final class ApprovalIds {
+  private static final JsonCodec<Step> STEPS = JsonCodec.of(Step.class);
+
   private ApprovalIds() {}
 
   public static ApprovalId idFor(Step step, long revision) {
-    String content = revision + " " + step;
-    byte[] digest = sha256().digest(content.getBytes(StandardCharsets.UTF_8));
+    MessageDigest sha256 = sha256();
+    sha256.update((revision + " ").getBytes(StandardCharsets.UTF_8));
+    byte[] digest = sha256.digest(STEPS.write(step));
     return new ApprovalId(HexFormat.of().formatHex(digest, 0, 5));
   }
 

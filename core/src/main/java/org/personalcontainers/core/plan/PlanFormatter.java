@@ -3,7 +3,6 @@ package org.personalcontainers.core.plan;
 import java.util.StringJoiner;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StepDescriptions;
 
 /** Formats a plan as text. */
 public final class PlanFormatter {
@@ -13,7 +12,7 @@ public final class PlanFormatter {
   public static String format(Plan plan) {
     StringJoiner lines = new StringJoiner("\n", "", "\n").setEmptyValue("");
     for (Step step : plan.steps()) {
-      lines.add("do    " + StepDescriptions.of(step));
+      lines.add("do    " + step.description());
     }
     for (DeferredChange waiting : plan.waiting()) {
       lines.add("wait  " + format(waiting));
@@ -36,12 +35,11 @@ public final class PlanFormatter {
       case Reason.Unreachable(String detail) -> "unreachable: " + detail;
       case Reason.Unknown(String detail) -> "unknown: " + detail;
       case Reason.Prerequisite(String prerequisite) -> "waiting for " + prerequisite;
-      case Reason.Queued(Step step) -> "queued after \"" + StepDescriptions.of(step) + "\"";
-      case Reason.Busy(Step running) ->
-          "waiting for \"" + StepDescriptions.of(running) + "\" to finish";
+      case Reason.Queued(Step step) -> "queued after \"" + step.description() + "\"";
+      case Reason.Busy(Step running) -> "waiting for \"" + running.description() + "\" to finish";
       case Reason.Unsafe(var reasons) -> "currently unsafe: " + String.join("; ", reasons);
       case Reason.NeedsApproval(var approval, var step) ->
-          "requires approval " + approval + ": \"" + StepDescriptions.of(step) + "\"";
+          "requires approval " + approval + ": \"" + step.description() + "\"";
       case Reason.NeedsOperator(String problem, String remedy) -> problem + "; " + remedy;
       case Reason.Advisory(String problem, String remedy) ->
           problem + "; if this is not intended, " + remedy;

@@ -47,20 +47,17 @@ public record SwarmStatus(
 
   /** Returns the status after the node was added or updated. */
   public SwarmStatus withNode(SwarmNode node) {
-    TreeMap<SwarmNodeId, SwarmNode> updated = new TreeMap<>(nodes);
-    updated.put(node.id(), node);
+    var updated = SortedCopies.with(nodes, node.id(), node);
     return new SwarmStatus(id, asOf + 1, heartbeat, version, updated, networks, stacks);
   }
 
   public SwarmStatus withoutNode(SwarmNodeId nodeId) {
-    TreeMap<SwarmNodeId, SwarmNode> updated = new TreeMap<>(nodes);
-    updated.remove(nodeId);
+    var updated = SortedCopies.without(nodes, nodeId);
     return new SwarmStatus(id, asOf + 1, heartbeat, version, updated, networks, stacks);
   }
 
   public SwarmStatus withNetwork(SwarmNetwork network) {
-    TreeMap<NetworkName, SwarmNetwork> updated = new TreeMap<>(networks);
-    updated.put(network.name(), network);
+    var updated = SortedCopies.with(networks, network.name(), network);
     return new SwarmStatus(id, asOf + 1, heartbeat, version, nodes, updated, stacks);
   }
 
@@ -73,22 +70,10 @@ public record SwarmStatus(
   }
 
   public SwarmStatus withStack(StackName name, StackStatus stack) {
-    return withStacks(
-        stacks.map(
-            known -> {
-              TreeMap<StackName, StackStatus> updated = new TreeMap<>(known);
-              updated.put(name, stack);
-              return updated;
-            }));
+    return withStacks(stacks.map(known -> SortedCopies.with(known, name, stack)));
   }
 
   public SwarmStatus withoutStack(StackName name) {
-    return withStacks(
-        stacks.map(
-            known -> {
-              TreeMap<StackName, StackStatus> updated = new TreeMap<>(known);
-              updated.remove(name);
-              return updated;
-            }));
+    return withStacks(stacks.map(known -> SortedCopies.without(known, name)));
   }
 }

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.step;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -8,6 +9,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.GroupId;
+import org.personalcontainers.core.status.HostStatus;
 
 /** Steps that change a node's operating system. */
 public sealed interface HostStep extends NodeStep {
@@ -21,6 +23,16 @@ public sealed interface HostStep extends NodeStep {
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.HOSTS));
     }
+
+    @Override
+    public String action() {
+      return "write " + StepText.nodes(hosts.size()) + " to /etc/hosts";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(node, host -> host.hosts(hosts));
+    }
   }
 
   /** Configures the firewall table so that only these addresses can reach the cluster ports. */
@@ -33,6 +45,16 @@ public sealed interface HostStep extends NodeStep {
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.FIREWALL));
     }
+
+    @Override
+    public String action() {
+      return "restrict cluster ports to " + StepText.nodes(nodes.size());
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(node, host -> host.firewall(Optional.of(nodes)));
+    }
   }
 
   /** Removes the managed firewall table, now and for future boots. */
@@ -41,6 +63,16 @@ public sealed interface HostStep extends NodeStep {
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.FIREWALL));
     }
+
+    @Override
+    public String action() {
+      return "remove the cluster firewall rules";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(node, host -> host.firewall(Optional.empty()));
+    }
   }
 
   /** Enables glusterd and configures it to restart automatically without stopping its bricks. */
@@ -48,6 +80,16 @@ public sealed interface HostStep extends NodeStep {
     @Override
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.GLUSTERD));
+    }
+
+    @Override
+    public String action() {
+      return "enable glusterd with automatic restart";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(node, host -> host.glusterd(HostStatus.GlusterdUnit.CONFIGURED));
     }
   }
 
@@ -62,6 +104,16 @@ public sealed interface HostStep extends NodeStep {
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.INGRESS));
     }
+
+    @Override
+    public String action() {
+      return "install certificates";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(node, host -> host.certificates(Optional.of(content)));
+    }
   }
 
   /**
@@ -71,6 +123,16 @@ public sealed interface HostStep extends NodeStep {
     @Override
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.GROUP));
+    }
+
+    @Override
+    public String action() {
+      return "set the GID of group docker to " + gid;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(node, host -> host.dockerGid(Optional.of(gid)));
     }
   }
 }

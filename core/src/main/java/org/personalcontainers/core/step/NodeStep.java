@@ -7,6 +7,14 @@ public sealed interface NodeStep extends Step permits HostStep, SwarmStep, Stora
   /** Returns the node that executes this step. */
   NodeName node();
 
+  /** Describes the step without the node name, such as "heal volume docker". */
+  String action();
+
+  @Override
+  default String description() {
+    return node() + ": " + action();
+  }
+
   @Override
   default StepTarget target() {
     return new StepTarget.OnNode(node());

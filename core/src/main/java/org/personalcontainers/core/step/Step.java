@@ -11,7 +11,14 @@ public sealed interface Step permits NodeStep, WriteLedger {
 
   Set<StepLock> locks();
 
+  /** A disruptive step must pass the safety check, and a destructive step needs an approval. */
   default Impact impact() {
     return Impact.SAFE;
   }
+
+  /** Describes the step in one line, for plans, progress output and approval requests. */
+  String description();
+
+  /** Applies the effect that the nodes will report once the step is done, for previews. */
+  void predict(PredictedState state);
 }

@@ -1,16 +1,27 @@
 package org.personalcontainers.core.step;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.status.Brick;
+import org.personalcontainers.core.status.BrickContent;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.GlusterPeer;
+import org.personalcontainers.core.status.GlusterPool;
+import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.VolumeId;
 
@@ -25,7 +36,36 @@ public sealed interface StorageStep extends NodeStep {
   }
 
   /** Adds a node to the pool under its node name, which all peers use. */
-  record ProbePeer(NodeName node, NodeName peer, PeerId expected) implements PoolStep {}
+  record ProbePeer(NodeName node, NodeName peer, PeerId expected) implements PoolStep {
+
+    @Override
+    public String action() {
+      return "add " + peer + " to the Gluster pool";
+    }
+
+    /** The two pools merge, and the side that has volumes shares them with the other. */
+    @Override
+    public void predict(PredictedState state) {
+      TreeMap<PeerId, GlusterPeer> all = new TreeMap<>(state.pool(node).peers());
+      all.putAll(state.pool(peer).peers());
+      for (NodeName side : List.of(node, peer)) {
+        all.put(state.pool(side).self(), connectedPeer(state.pool(side).self(), side));
+      }
+      var volumes = state.volumes(state.volumes(peer).isEmpty() ? node : peer);
+      state.updateAll(
+          status ->
+              status
+                  .pool()
+                  .ifKnown()
+                  .map(GlusterPool::self)
+                  .filter(all::containsKey)
+                  .map(
+                      self ->
+                          withPool(status, self, SortedCopies.without(all, self))
+                              .withVolumes(Fact.known(volumes)))
+                  .orElse(status));
+    }
+  }
 
   /** Restores the peer UUID that the pool has on record for a node that lost its system disk. */
   record RestorePeer(NodeName node, PeerId found, PeerId restored) implements StorageStep {
@@ -37,6 +77,16 @@ public sealed interface StorageStep extends NodeStep {
     @Override
     public Impact impact() {
       return Impact.DESTRUCTIVE;
+    }
+
+    @Override
+    public String action() {
+      return "restore Gluster peer UUID " + restored;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.update(node, status -> withPool(status, restored, new TreeMap<>()));
     }
   }
 
@@ -62,6 +112,23 @@ public sealed interface StorageStep extends NodeStep {
     public Impact impact() {
       return volumes.isEmpty() ? Impact.SAFE : Impact.DESTRUCTIVE;
     }
+
+    @Override
+    public String action() {
+      return volumes.isEmpty()
+          ? "reset the Gluster peer list"
+          : "reset the Gluster peer list and the local configuration of volume "
+              + volumes.stream().map(VolumeName::value).collect(Collectors.joining(", "))
+              + " (bricks are kept)";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.update(
+          node,
+          status ->
+              withPool(status, expected, new TreeMap<>()).withVolumes(Fact.known(new TreeMap<>())));
+    }
   }
 
   /** Completes a peer handshake that was interrupted because one of the two daemons stopped. */
@@ -69,6 +136,18 @@ public sealed interface StorageStep extends NodeStep {
     @Override
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.GLUSTERD), StepLock.of(StepLock.Kind.POOL));
+    }
+
+    @Override
+    public String action() {
+      return "complete the interrupted Gluster handshake with " + peer;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      GlusterPool pool = state.pool(node);
+      var peers = SortedCopies.with(pool.peers(), expected, connectedPeer(expected, peer));
+      state.update(node, status -> withPool(status, pool.self(), peers));
     }
   }
 
@@ -81,6 +160,16 @@ public sealed interface StorageStep extends NodeStep {
     @Override
     public Set<StepLock> locks() {
       return Set.of(StepLock.on(StepLock.Kind.BRICKS, volume));
+    }
+
+    @Override
+    public String action() {
+      return "create empty directory " + location.path();
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.putBrick(location, volume, new BrickContent.Empty());
     }
   }
 
@@ -96,6 +185,27 @@ public sealed interface StorageStep extends NodeStep {
       bricks = List.copyOf(bricks);
       options = SortedCopies.copy(options);
     }
+
+    @Override
+    public String action() {
+      return "create volume " + volume + " with bricks " + StepText.bricks(bricks);
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      VolumeId id = new VolumeId("(new volume " + volume + ")");
+      List<Brick> offline =
+          bricks.stream().map(location -> state.brick(location, Brick.State.OFFLINE)).toList();
+      GlusterVolume created =
+          GlusterVolume.builder(volume, id, offline)
+              .state(GlusterVolume.State.CREATED)
+              .arbiters(arbiters)
+              .options(options)
+              .pendingHeals(Fact.unknown("the volume is not started yet"))
+              .build();
+      state.updateVolumes(all -> SortedCopies.with(all, volume, created));
+      bricks.forEach(location -> state.putBrick(location, volume, new BrickContent.Claimed(id)));
+    }
   }
 
   /**
@@ -106,7 +216,18 @@ public sealed interface StorageStep extends NodeStep {
    */
   record DeleteIncompleteVolume(
       NodeName node, VolumeName volume, VolumeId expected, BrickLocation emptyBrick)
-      implements PoolStep {}
+      implements PoolStep {
+
+    @Override
+    public String action() {
+      return "delete empty volume " + volume + ", left incomplete by a power failure";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateVolumes(all -> SortedCopies.without(all, volume));
+    }
+  }
 
   record SetVolumeOptions(
       NodeName node, VolumeName volume, VolumeId expected, SortedMap<String, String> options)
@@ -114,16 +235,62 @@ public sealed interface StorageStep extends NodeStep {
     public SetVolumeOptions {
       options = SortedCopies.copy(options);
     }
+
+    @Override
+    public String action() {
+      return "set " + StepText.pairs(options) + " on volume " + volume;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateVolume(
+          volume,
+          current -> {
+            TreeMap<String, String> merged = new TreeMap<>(current.options());
+            merged.putAll(options);
+            return current.toBuilder().options(merged).build();
+          });
+    }
   }
 
   /** Starts a volume. If it is already started, starts its stopped bricks and self-heal daemons. */
-  record StartVolume(NodeName node, VolumeName volume, VolumeId expected) implements PoolStep {}
+  record StartVolume(NodeName node, VolumeName volume, VolumeId expected) implements PoolStep {
+
+    @Override
+    public String action() {
+      return "start volume " + volume;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateVolume(
+          volume,
+          current ->
+              healed(current, brick -> brick.state() == Brick.State.UNKNOWN ? brick : online(brick))
+                  .state(GlusterVolume.State.STARTED)
+                  .build());
+    }
+  }
 
   /** Starts only this node's brick of a started volume by restarting glusterd. */
   record StartBrick(NodeName node, VolumeName volume, VolumeId expected) implements StorageStep {
     @Override
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.GLUSTERD), StepLock.of(StepLock.Kind.POOL));
+    }
+
+    @Override
+    public String action() {
+      return "start the local brick of volume " + volume;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      PeerId host = state.ledger().peers().get(node);
+      state.updateVolume(
+          volume,
+          current ->
+              healed(current, brick -> brick.host().equals(host) ? online(brick) : brick).build());
     }
   }
 
@@ -150,10 +317,42 @@ public sealed interface StorageStep extends NodeStep {
         case NONE -> Impact.SAFE;
       };
     }
+
+    @Override
+    public String action() {
+      return (loss == Loss.REPLICA ? "replace brick " : "replace blank brick ")
+          + oldBrick.path()
+          + " of volume "
+          + volume
+          + " with new empty brick "
+          + newBrick.path();
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      Brick old = state.brick(oldBrick, Brick.State.ONLINE);
+      Brick replacement = state.brick(newBrick, Brick.State.ONLINE);
+      state.updateVolume(
+          volume,
+          current ->
+              healed(current, brick -> online(brick).equals(old) ? replacement : brick).build());
+      state.putBrick(newBrick, volume, new BrickContent.Claimed(expected));
+    }
   }
 
   /** Triggers self-heal now; Gluster would otherwise start it minutes later. */
-  record HealVolume(NodeName node, VolumeName volume, VolumeId expected) implements PoolStep {}
+  record HealVolume(NodeName node, VolumeName volume, VolumeId expected) implements PoolStep {
+
+    @Override
+    public String action() {
+      return "heal volume " + volume;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateVolume(volume, current -> healed(current, brick -> brick).build());
+    }
+  }
 
   /**
    * Mounts a volume. The mount waits for its source, Docker waits for the mount, and the mount
@@ -174,6 +373,31 @@ public sealed interface StorageStep extends NodeStep {
     public Set<StepLock> locks() {
       return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
     }
+
+    @Override
+    public String action() {
+      return "mount volume "
+          + volume
+          + " at "
+          + mountPoint
+          + (source instanceof MountStatus.Source.Directory
+              ? " (not shared with other nodes)"
+              : "");
+    }
+
+    /** Directories that other nodes created in a replicated volume are visible immediately. */
+    @Override
+    public void predict(PredictedState state) {
+      var complete =
+          new MountStatus(source, MountStatus.Health.RESPONSIVE, MountStatus.Tree.COMPLETE);
+      boolean hasDirectories =
+          source instanceof MountStatus.Source.Volume
+              && state.statuses().values().stream()
+                  .anyMatch(status -> mountAt(status, mountPoint).equals(Optional.of(complete)));
+      MountStatus.Tree tree =
+          hasDirectories ? MountStatus.Tree.COMPLETE : MountStatus.Tree.INCOMPLETE;
+      state.update(node, status -> withMount(status, mountPoint, source, tree));
+    }
   }
 
   /** Creates the standard directories in a volume, with their owners and modes. */
@@ -184,5 +408,58 @@ public sealed interface StorageStep extends NodeStep {
     public Set<StepLock> locks() {
       return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
     }
+
+    @Override
+    public String action() {
+      return "create the standard directories in " + mountPoint;
+    }
+
+    /** In a replicated volume, one node creates the directories for all nodes. */
+    @Override
+    public void predict(PredictedState state) {
+      MountStatus.Source source = mountAt(state.status(node), mountPoint).orElseThrow().source();
+      UnaryOperator<NodeStatus> create =
+          status ->
+              mountAt(status, mountPoint).filter(mount -> mount.source().equals(source)).isPresent()
+                  ? withMount(status, mountPoint, source, MountStatus.Tree.COMPLETE)
+                  : status;
+      switch (source) {
+        case MountStatus.Source.Volume _ -> state.updateAll(create);
+        case MountStatus.Source.Directory _ -> state.update(node, create);
+        case MountStatus.Source.Other _ -> {}
+      }
+    }
+  }
+
+  private static GlusterPeer connectedPeer(PeerId id, NodeName name) {
+    return new GlusterPeer(
+        id, name.value(), GlusterPeer.Connection.CONNECTED, GlusterPeer.State.IN_CLUSTER);
+  }
+
+  private static NodeStatus withPool(
+      NodeStatus status, PeerId self, SortedMap<PeerId, GlusterPeer> peers) {
+    return status.withPool(Fact.known(new GlusterPool(self, peers)));
+  }
+
+  private static Brick online(Brick brick) {
+    return new Brick(brick.host(), brick.path(), Brick.State.ONLINE);
+  }
+
+  /** Returns the volume with changed bricks, all self-heal daemons running and nothing to heal. */
+  private static GlusterVolume.Builder healed(GlusterVolume volume, UnaryOperator<Brick> change) {
+    return volume.toBuilder()
+        .bricks(volume.bricks().stream().map(change).toList())
+        .pendingHeals(Fact.known(0))
+        .selfHealOffline(Optional.empty());
+  }
+
+  private static Optional<MountStatus> mountAt(NodeStatus status, HostPath mountPoint) {
+    return status.mounts().ifKnown().map(mounts -> mounts.get(mountPoint));
+  }
+
+  private static NodeStatus withMount(
+      NodeStatus status, HostPath mountPoint, MountStatus.Source source, MountStatus.Tree tree) {
+    MountStatus mount = new MountStatus(source, MountStatus.Health.RESPONSIVE, tree);
+    return status.withMounts(status.mounts().map(all -> SortedCopies.with(all, mountPoint, mount)));
   }
 }

@@ -1,7 +1,9 @@
 package org.personalcontainers.core.step;
 
 import java.util.Set;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.LedgerWriter;
 
 /** A step in which the manager writes an entry to the ledger. */
 public record WriteLedger(LedgerEntry entry) implements Step {
@@ -32,6 +34,74 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.DirectoryCreated created -> Impact.SAFE;
       case LedgerEntry.BrickReplacementPending pending -> Impact.SAFE;
       case LedgerEntry.BrickReplaced replaced -> Impact.SAFE;
+    };
+  }
+
+  @Override
+  public String description() {
+    return "cluster: record " + describeEntry();
+  }
+
+  /**
+   * If two nodes are clones, the ledger rejects the second peer entry, and the next plan reports
+   * the remedy.
+   */
+  @Override
+  public void predict(PredictedState state) {
+    if (LedgerWriter.write(state.ledger(), entry)
+        instanceof LedgerWriter.Outcome.Written(Ledger written)) {
+      state.setLedger(written);
+    }
+  }
+
+  private String describeEntry() {
+    return switch (entry) {
+      case LedgerEntry.SwarmPending(var node) -> "that the swarm will be created on " + node;
+      case LedgerEntry.SwarmMoved(var from, var to) ->
+          "that the swarm will be created on " + to + ", abandoning any swarm on " + from;
+      case LedgerEntry.SwarmAbandoned(var lost, var to) ->
+          "that a new swarm will be created on "
+              + to
+              + ", abandoning swarm "
+              + lost
+              + ", which all nodes have left";
+      case LedgerEntry.SwarmCreated(var id) -> "swarm ID " + id;
+      case LedgerEntry.PeerCreated(var node, var id) -> "Gluster peer UUID " + id + " for " + node;
+      case LedgerEntry.PeerReplaced(var node, var lost, var replacement) ->
+          "Gluster peer UUID " + replacement + " for " + node + ", replacing " + lost;
+      case LedgerEntry.RangeAllocated(var network, var node, var range) ->
+          "IP range " + range + " of network " + network + " for " + node;
+      case LedgerEntry.VolumePending(var volume, var bricks) ->
+          "that volume " + volume + " will be created with bricks " + StepText.bricks(bricks);
+      case LedgerEntry.VolumeCreated(var volume, var id) ->
+          "volume ID " + id + " for volume " + volume;
+      case LedgerEntry.DirectoryPending(var volume, var location) ->
+          "that volume "
+              + volume
+              + " will use directory "
+              + location.path()
+              + " on "
+              + location.node();
+      case LedgerEntry.DirectoryCreated(var volume, var node) ->
+          "that the directory of volume " + volume + " was created on " + node;
+      case LedgerEntry.DirectoryReplaced(var volume, var lost, var replacement) ->
+          "that volume "
+              + volume
+              + " will start empty in "
+              + replacement.path()
+              + " on "
+              + replacement.node()
+              + ", abandoning the data in "
+              + lost.path();
+      case LedgerEntry.BrickReplacementPending(var volume, var replacement) ->
+          "that "
+              + replacement.newBrick().path()
+              + " on "
+              + replacement.newBrick().node()
+              + " will replace a brick of volume "
+              + volume;
+      case LedgerEntry.BrickReplaced(var volume) ->
+          "that the brick of volume " + volume + " was replaced";
     };
   }
 

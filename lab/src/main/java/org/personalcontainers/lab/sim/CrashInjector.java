@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
 
@@ -87,7 +86,7 @@ final class CrashInjector {
   int onJobStart(SimNode node, NodeStep step) {
     jobs++;
     CrashPoint point = new CrashPoint(Kind.JOB_START, jobs, 0);
-    recordPoint(point, StepDescriptions.of(step));
+    recordPoint(point, step.description());
     crashSoon(point, node);
     return jobs;
   }

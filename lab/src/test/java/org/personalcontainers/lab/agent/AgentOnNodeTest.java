@@ -33,7 +33,6 @@ import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.lab.real.Await;
@@ -265,8 +264,8 @@ class AgentOnNodeTest {
     Await.until(
         TIMEOUT,
         "the result to be logged",
-        () -> countInJournal(StepDescriptions.of(SLOW) + ": done") == 1);
-    assertEquals(1, countInJournal("starting: " + StepDescriptions.of(SLOW)));
+        () -> countInJournal(SLOW.description() + ": done") == 1);
+    assertEquals(1, countInJournal("starting: " + SLOW.description()));
     assertEquals(List.of(), runningJobFences(SLOW));
     assertInstanceOf(StepResult.Stale.class, dispatchWithRetry(FENCE, SLOW));
   }

@@ -34,11 +34,10 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
 
   /** The layers of core. Each can depend only on those before it. */
   private static final List<String> CORE_LAYERS =
-      List.of("spec", "compose", "cert", "status", "ledger", "step", "node", "plan");
+      List.of("spec", "compose", "cert", "status", "ledger", "step", "node", "json", "plan");
 
   /** These packages can depend on all layers, but not on each other. */
-  private static final List<String> CORE_TOP_PACKAGES =
-      List.of("acme", "api", "check", "port", "json");
+  private static final List<String> CORE_TOP_PACKAGES = List.of("acme", "api", "check", "port");
 
   private static final Pattern VAGUE_NAME =
       Pattern.compile(

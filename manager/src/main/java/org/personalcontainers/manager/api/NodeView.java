@@ -26,7 +26,6 @@ import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
-import org.personalcontainers.core.step.StepDescriptions;
 
 /** Builds the API representation of the nodes. */
 record NodeView(PlanningInput input) {
@@ -164,7 +163,7 @@ record NodeView(PlanningInput input) {
   }
 
   private static ClusterStatus.Activity toActivity(AgentJob job) {
-    return new ClusterStatus.Activity(StepDescriptions.of(job.step()), job.runningFor());
+    return new ClusterStatus.Activity(job.step().description(), job.runningFor());
   }
 
   /** Returns the facts of one node in display order. */

@@ -12,7 +12,6 @@ import org.personalcontainers.core.plan.PlanFormatter;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.manager.planner.Planner;
 import org.personalcontainers.manager.preview.PlanPreview;
@@ -37,7 +36,7 @@ public final class PlanView {
   }
 
   static PlanResponse.Step step(int pass, Step step) {
-    return new PlanResponse.Step(pass, node(step), StepDescriptions.of(step), step.impact());
+    return new PlanResponse.Step(pass, node(step), step.description(), step.impact());
   }
 
   private static Optional<NodeName> node(Step step) {

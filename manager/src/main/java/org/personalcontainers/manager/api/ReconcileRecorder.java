@@ -21,7 +21,6 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.events.EventLog;
@@ -195,7 +194,7 @@ public final class ReconcileRecorder implements ReconcileListener {
     return violation.invariant()
         + ": "
         + violation.message()
-        + violation.step().map(step -> " (" + StepDescriptions.of(step) + ")").orElse("");
+        + violation.step().map(step -> " (" + step.description() + ")").orElse("");
   }
 
   private synchronized boolean areNewViolations(List<PlanViolation> violations) {
@@ -236,7 +235,7 @@ public final class ReconcileRecorder implements ReconcileListener {
 
   @Override
   public void onStepResult(NodeStep step, StepResult result) {
-    String text = StepDescriptions.action(step);
+    String text = step.action();
     String message =
         switch (result) {
           case StepResult.Done done -> text;

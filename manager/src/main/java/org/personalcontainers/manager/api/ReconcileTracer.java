@@ -15,7 +15,6 @@ import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.reconciler.ReconcileListener;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
@@ -112,7 +111,7 @@ public final class ReconcileTracer implements ReconcileListener, Stopwatch {
   }
 
   private static String spanName(NodeStep step, StepResult result) {
-    String text = StepDescriptions.action(step);
+    String text = step.action();
     return switch (result) {
       case StepResult.Done _ -> text;
       case StepResult.Retry _ -> text + " (retrying)";

@@ -20,7 +20,6 @@ import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
@@ -155,7 +154,7 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
             ? Optional.of(name)
             : Optional.empty();
     return new ApprovalList.Approval(
-        requested.approval(), node, StepDescriptions.of(requested.step()), state);
+        requested.approval(), node, requested.step().description(), state);
   }
 
   private ServerResponse approve(ApiRequest apiRequest) throws InterruptedException {

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.step.NodeStep;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepResult;
 
 /**
@@ -28,7 +27,7 @@ record StuckSteps(
   private Set<String> texts() {
     return Stream.concat(stuck.keySet().stream(), delayed.keySet().stream())
         .flatMap(step -> RetryingStepTracker.relatedSteps(step).stream())
-        .map(StepDescriptions::of)
+        .map(NodeStep::description)
         .collect(Collectors.toSet());
   }
 
@@ -52,7 +51,7 @@ record StuckSteps(
     Stream<String> delays =
         delayed.entrySet().stream()
             .filter(entry -> entry.getKey().node().equals(node.name()))
-            .map(entry -> retrying(StepDescriptions.action(entry.getKey()), entry.getValue()))
+            .map(entry -> retrying(entry.getKey().action(), entry.getValue()))
             .sorted();
     return Stream.concat(Stream.of(node.note()), delays)
         .filter(text -> !text.isEmpty())
@@ -74,16 +73,16 @@ record StuckSteps(
   }
 
   private static PlanResponse.Wait wait(NodeStep step, StepResult.Blocked result) {
-    String text = StepDescriptions.of(step) + ": " + result.problem() + "; " + result.remedy();
+    String text = step.description() + ": " + result.problem() + "; " + result.remedy();
     return wait(PlanResponse.Kind.MANUAL_ACTION, step, text);
   }
 
   private static PlanResponse.Wait wait(NodeStep step, StepResult.Retry result) {
-    return wait(PlanResponse.Kind.NODE, step, retrying(StepDescriptions.of(step), result));
+    return wait(PlanResponse.Kind.NODE, step, retrying(step.description(), result));
   }
 
   private static PlanResponse.Wait wait(PlanResponse.Kind kind, NodeStep step, String text) {
     return new PlanResponse.Wait(
-        kind, StepDescriptions.action(step), Optional.of(step.node()), text, Optional.empty());
+        kind, step.action(), Optional.of(step.node()), text, Optional.empty());
   }
 }

@@ -2,8 +2,13 @@ package org.personalcontainers.manager.preview;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.PredictedState;
+import org.personalcontainers.core.step.Step;
 import org.personalcontainers.manager.planner.Planner;
 
 /**
@@ -29,9 +34,29 @@ public record PlanPreview(List<Plan> passes, Plan remaining, PlanningInput outco
         throw new IllegalStateException("the plan does not converge: " + plan.steps());
       }
       passes.add(plan);
-      input = PredictedState.after(input, plan.steps());
+      input = after(input, plan.steps());
       plan = planner.plan(input);
     }
     return new PlanPreview(passes, plan, input);
+  }
+
+  /** Returns the input once the steps are done. The nodes that they affect have no running jobs. */
+  static PlanningInput after(PlanningInput input, List<Step> steps) {
+    PredictedState state = new PredictedState(input.statuses(), input.ledger(), input.stacks());
+    steps.forEach(step -> step.predict(state));
+    TreeMap<NodeName, Observation> observations = new TreeMap<>(input.observations());
+    for (NodeName node : input.observations().keySet()) {
+      state
+          .updatedStatus(node)
+          .ifPresent(
+              status -> observations.put(node, new Observation.Reachable(status, List.of())));
+    }
+    return new PlanningInput(
+        input.spec(),
+        observations,
+        state.ledger(),
+        input.stacks(),
+        input.certificates(),
+        input.raftMembers());
   }
 }

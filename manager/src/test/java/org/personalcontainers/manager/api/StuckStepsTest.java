@@ -14,7 +14,6 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
-import org.personalcontainers.core.step.StepDescriptions;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 
@@ -29,7 +28,7 @@ class StuckStepsTest {
       new StuckSteps(Map.of(), Map.of(INIT, new StepResult.Retry("still starting")));
 
   private static ClusterStatus.Activity running(NodeStep step) {
-    return new ClusterStatus.Activity(StepDescriptions.of(step), Duration.ZERO);
+    return new ClusterStatus.Activity(step.description(), Duration.ZERO);
   }
 
   @Test
@@ -47,8 +46,7 @@ class StuckStepsTest {
             .all()
             .getFirst()
             .with("its disk is full", List.of(running(INIT), running(ABANDON), running(OTHER)));
-    String note =
-        "its disk is full; retrying: " + StepDescriptions.action(INIT) + ": still starting";
+    String note = "its disk is full; retrying: " + INIT.action() + ": still starting";
     assertEquals(
         List.of(node.with(note, List.of(running(OTHER)))), stuck.withoutStuckJobs(List.of(node)));
   }

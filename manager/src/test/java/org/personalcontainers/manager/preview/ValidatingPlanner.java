@@ -58,7 +58,7 @@ public final class ValidatingPlanner implements PlanFunction {
     PlanningInput input = start;
     for (Plan pass : preview.passes()) {
       assertEquals(List.of(), PlanValidator.validate(input, pass));
-      input = PredictedState.after(input, pass.steps());
+      input = PlanPreview.after(input, pass.steps());
     }
   }
 }

@@ -1,6 +1,6 @@
 package org.personalcontainers.lab.architecture.broken.core.json;
 
-import org.personalcontainers.lab.architecture.broken.core.check.CheckPart;
+import org.personalcontainers.lab.architecture.broken.core.plan.PlanPart;
 
-/** Violation: depends on another top package. */
-public record JsonPart(CheckPart checkPart) {}
+/** Violation: depends on a higher layer. */
+public record JsonPart(PlanPart planPart) {}

@@ -2,9 +2,7 @@ package org.personalcontainers.lab.architecture.broken.core.plan;
 
 import org.personalcontainers.lab.architecture.broken.core.api.ApiPart;
 import org.personalcontainers.lab.architecture.broken.core.check.CheckPart;
-import org.personalcontainers.lab.architecture.broken.core.json.JsonPart;
 import org.personalcontainers.lab.architecture.broken.core.port.PortPart;
 
 /** Violation: depends on a higher layer. */
-public record PlanPart(
-    CheckPart checkPart, PortPart portPart, JsonPart jsonPart, ApiPart apiPart) {}
+public record PlanPart(CheckPart checkPart, PortPart portPart, ApiPart apiPart) {}

@@ -1,6 +1,6 @@
 package org.personalcontainers.lab.architecture.broken.core.port;
 
-import org.personalcontainers.lab.architecture.broken.core.json.JsonPart;
+import org.personalcontainers.lab.architecture.broken.core.check.CheckPart;
 
 /** Violation: depends on another top package. */
-public record PortPart(JsonPart jsonPart) {}
+public record PortPart(CheckPart checkPart) {}
