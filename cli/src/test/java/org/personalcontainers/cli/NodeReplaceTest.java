@@ -46,9 +46,9 @@ final class NodeReplaceTest {
     try (CliFixture fixture = withPendingNode("local-directory-lost", new NodeName("pi1"))) {
       CliResult result = fixture.run("node", "replace", "pi1", "--yes");
       assertEquals(ExitCode.APPROVAL_REQUIRED, result.code(), result.toString());
-      assertTrue(result.err().endsWith(": pcctl cluster approve cfe01a5e7d\n"), result.err());
+      assertTrue(result.err().endsWith(": pcctl cluster approve 19cc306b66\n"), result.err());
       String approvals = fixture.run("cluster", "approvals").out();
-      assertTrue(approvals.contains("cfe01a5e7d  Pending"), approvals);
+      assertTrue(approvals.contains("19cc306b66  Pending"), approvals);
     }
   }
 
