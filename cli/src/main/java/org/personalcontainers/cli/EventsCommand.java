@@ -13,17 +13,19 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl events}. */
 final class EventsCommand implements ApiGetCommand<EventList> {
   private static final String FOLLOW = "--follow";
-  private static final String PATH = "/v1/events";
 
   @Override
   public String name() {
@@ -48,13 +50,8 @@ final class EventsCommand implements ApiGetCommand<EventList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of(PATH);
-  }
-
-  @Override
-  public JsonCodec<EventList> codec() {
-    return JsonCodec.of(EventList.class);
+  public ApiCall<NoBody, EventList> request(ParseResult args) {
+    return ApiEndpoints.LIST_EVENTS.call();
   }
 
   @Override
@@ -84,13 +81,15 @@ final class EventsCommand implements ApiGetCommand<EventList> {
    * Prints events until standard output is closed or no manager has been reachable for a long time.
    */
   private ExitCode follow(ApiClient client, OutputFormat format, CliConsole console) {
-    JsonCodec<EventList> codec = codec();
+    JsonCodec<EventList> codec = JsonCodec.of(EventList.class);
     long last = 0;
     while (!console.out().checkError()) {
-      RequestTarget target =
-          RequestTarget.of(PATH).with("after", String.valueOf(last)).with("wait", "20");
+      ApiCall<NoBody, EventList> request =
+          ApiEndpoints.LIST_EVENTS
+              .with(ApiParameters.AFTER_EVENT, last)
+              .with(ApiParameters.WAIT, 20L);
       ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.JSON);
-      EventList events = new LongPoller<>(client, PATH, codec, progress, "").next(target);
+      EventList events = new LongPoller<>(client, request, progress, "").next(request);
       if (!events.events().isEmpty()) {
         new ResponseOutput<>(codec, events, tables(events)).printStreamItem(console.out(), format);
       }

@@ -298,11 +298,11 @@ final class ClusterBootstrapTest {
               "bootstrap one");
       return ServerResponse.json(421, JsonCodec.of(ApiError.class).write(error));
     }
-    if (!request.path().equals("/v1/bootstrap")) {
+    if (!request.path().startsWith("/v1/bootstrap")) {
       return cluster.api().handle(request);
     }
     String yaml = yaml();
-    if (request.query().containsKey("dry")) {
+    if (request.path().equals("/v1/bootstrap/plan")) {
       return dryRun(yaml);
     }
     BootstrapMessages.Request bootstrapRequest =

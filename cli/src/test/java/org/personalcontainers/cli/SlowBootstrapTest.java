@@ -106,7 +106,7 @@ final class SlowBootstrapTest {
       return ServerResponse.json(
           JsonCodec.of(SpecRevision.class).write(new SpecRevision(1, "# another\n" + yaml())));
     }
-    return request.query().containsKey("dry") ? dryRun() : bootstrap();
+    return request.path().equals("/v1/bootstrap/plan") ? dryRun() : bootstrap();
   }
 
   private ServerResponse clusterInfo() {

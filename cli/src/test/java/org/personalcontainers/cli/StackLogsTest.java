@@ -129,7 +129,7 @@ final class StackLogsTest extends ShopStackFixture {
     assertEquals(ExitCode.FAILURE, result.code(), result.err());
     assertTrue(result.err().contains("exit code 3\n    | no database\n"), result.err());
     assertFalse(result.err().contains("fine"), result.err());
-    assertTrue(requests.getLast().contains("failed=yes"), requests.toString());
+    assertTrue(requests.getLast().contains("failed=true"), requests.toString());
   }
 
   private void rollBackNextDeployment() {

@@ -47,7 +47,7 @@ final class StackWatchLeaderLossTest {
   void unconfirmedStopIsPartlyDone() throws IOException {
     RequestHandler leaderless =
         request ->
-            request.query().containsKey("own")
+            request.query().containsKey("leader_only")
                 ? ServerResponse.text(503, "the cluster has no leader")
                 : api.handle(request);
     try (CliFixture fixture = CliFixture.of(leaderless, "manager.sock", directory)) {
@@ -84,7 +84,7 @@ final class StackWatchLeaderLossTest {
     ManagerApi leader = ApiFixture.of("stack-runs").api();
     RequestHandler follower =
         request -> {
-          if (!request.query().containsKey("own")) {
+          if (!request.query().containsKey("leader_only")) {
             return ServerResponse.json(JsonCodec.of(StackList.class).write(staleResponses.pop()));
           }
           return electing.getAndSet(false)

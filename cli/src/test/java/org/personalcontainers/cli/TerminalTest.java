@@ -72,7 +72,7 @@ final class TerminalTest {
     CountDownLatch received = new CountDownLatch(1);
     RequestHandler slow =
         request -> {
-          if (request.method().equals("POST") && !request.query().containsKey("dry")) {
+          if (request.method().equals("POST") && !request.query().containsKey("dry_run")) {
             received.countDown();
             new CountDownLatch(1).await();
           }
@@ -122,7 +122,7 @@ final class TerminalTest {
     BootstrapMessages.Preview preview = new BootstrapMessages.Preview("", plan, List.of());
     RequestHandler manager =
         request ->
-            request.query().containsKey("dry")
+            request.query().containsKey("dry_run")
                 ? ServerResponse.json(JsonCodec.of(BootstrapMessages.Preview.class).write(preview))
                 : ServerResponse.text(
                     request.path().equals("/v1/cluster") ? 421 : 503, "pi2 is unreachable");

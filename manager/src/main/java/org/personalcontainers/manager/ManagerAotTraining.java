@@ -134,7 +134,7 @@ public final class ManagerAotTraining {
     byte[] request =
         JsonCodec.of(BootstrapMessages.Request.class)
             .write(new BootstrapMessages.Request(Optional.of(yaml), Optional.empty()));
-    requireOk(client.call("POST", "/v1/bootstrap?dry=yes", request, TIMEOUT));
+    requireOk(client.call("POST", "/v1/bootstrap/plan", request, TIMEOUT));
     requireOk(client.call("POST", "/v1/bootstrap", request, TIMEOUT));
   }
 

@@ -12,9 +12,9 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.stack.StackTables;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -46,7 +46,7 @@ final class AppListCommand implements CliCommand {
   public ExitCode run(ParseResult args, CliConsole console) {
     JsonCodec<StackList> codec = JsonCodec.of(StackList.class);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      StackList all = client.get(RequestTarget.of("/v1/stacks"), codec);
+      StackList all = client.send(ApiEndpoints.LIST_STACKS);
       StackList apps =
           new StackList(all.hash(), all.stacks().stream().filter(AppListCommand::isApp).toList());
       new ResponseOutput<>(codec, apps, List.of(table(apps)))

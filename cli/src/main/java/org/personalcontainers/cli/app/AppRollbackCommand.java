@@ -6,6 +6,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.stack.StackChangeFlow;
+import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -34,6 +35,6 @@ final class AppRollbackCommand implements CliCommand {
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     return StackChangeFlow.runNamed(
-        args, console, StackChangeFlow.Goal.RUNNING, "POST", "/rollback");
+        args, console, StackChangeFlow.Goal.RUNNING, ApiEndpoints.ROLLBACK_STACK);
   }
 }

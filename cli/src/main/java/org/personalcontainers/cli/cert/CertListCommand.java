@@ -8,9 +8,10 @@ import java.util.Optional;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.CertificateList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.core.api.NoBody;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -41,13 +42,8 @@ final class CertListCommand implements ApiGetCommand<CertificateList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/certificates");
-  }
-
-  @Override
-  public JsonCodec<CertificateList> codec() {
-    return JsonCodec.of(CertificateList.class);
+  public ApiCall<NoBody, CertificateList> request(ParseResult args) {
+    return ApiEndpoints.LIST_CERTIFICATES.call();
   }
 
   @Override

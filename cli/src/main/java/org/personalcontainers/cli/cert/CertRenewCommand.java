@@ -11,8 +11,9 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.MessageOutput;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.cert.CertificateDomain;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -49,9 +50,12 @@ final class CertRenewCommand implements CliCommand {
     OutputFormat format = OutputFormat.of(args);
     CertificateDomain name = name(args.matchedPositionalValue(0, ""));
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
-    RequestTarget target = RequestTarget.of("/v1/certificates/" + name + "/renew");
+
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      client.send("POST", dryRun ? target.with("dry", "yes") : target);
+      client.send(
+          ApiEndpoints.RENEW_CERTIFICATE
+              .with(ApiParameters.DOMAIN, name)
+              .with(ApiParameters.DRY_RUN, dryRun));
     }
     String result =
         dryRun

@@ -5,8 +5,9 @@ import java.util.stream.Stream;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NoBody;
 
 /**
  * Long-polls an endpoint for changes. Retries while a manager restarts or the leader changes.
@@ -14,11 +15,7 @@ import org.personalcontainers.transport.http.RequestTarget;
  * @param resumeHint the hint that is shown if the user interrupts the command
  */
 public record LongPoller<T>(
-    ApiClient client,
-    String path,
-    JsonCodec<T> codec,
-    ProgressDisplay progress,
-    String resumeHint) {
+    ApiClient client, ApiCall<NoBody, T> request, ProgressDisplay progress, String resumeHint) {
   private static final Duration UNREACHABLE_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
@@ -31,15 +28,18 @@ public record LongPoller<T>(
    * @param hash the hash of the previous response, or empty for the first request
    */
   public T next(String hash, Duration wait) {
-    return next(target(hash, wait));
+    return next(
+        hash.isEmpty()
+            ? request
+            : request.with(ApiParameters.HASH, hash).with(ApiParameters.WAIT, wait.toSeconds()));
   }
 
   /** Sends the request and retries while the manager is unreachable. */
-  public T next(RequestTarget target) {
+  public T next(ApiCall<NoBody, T> call) {
     long start = System.nanoTime();
     while (true) {
       try {
-        return client.get(target, codec);
+        return client.send(call);
       } catch (CliException error) {
         Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
         if (error.code() != ExitCode.UNREACHABLE || elapsed.compareTo(UNREACHABLE_TIMEOUT) > 0) {
@@ -52,13 +52,6 @@ public record LongPoller<T>(
         pause();
       }
     }
-  }
-
-  private RequestTarget target(String hash, Duration wait) {
-    RequestTarget target = RequestTarget.of(path);
-    return hash.isEmpty()
-        ? target
-        : target.with("hash", hash).with("wait", String.valueOf(wait.toSeconds()));
   }
 
   /** Sleeps before a retry. */

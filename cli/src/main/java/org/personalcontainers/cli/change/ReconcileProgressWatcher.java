@@ -6,8 +6,8 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.json.JsonCodec;
 
 /**
  * Shows the progress of reconciliation: one live line per node on a terminal, otherwise one line
@@ -15,7 +15,6 @@ import org.personalcontainers.core.json.JsonCodec;
  * continues.
  */
 public final class ReconcileProgressWatcher implements AutoCloseable {
-  private static final JsonCodec<ClusterStatus> STATUS = JsonCodec.of(ClusterStatus.class);
 
   /** How long to wait for an unreachable node or manager. */
   private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(60);
@@ -51,7 +50,7 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
     this.resumeHint =
         "The cluster continues in the background. To resume watching, run: %s"
             .formatted(client.withContext("pcctl cluster status --watch"));
-    this.poller = new LongPoller<>(client, "/v1/status", STATUS, progress, resumeHint);
+    this.poller = new LongPoller<>(client, ApiEndpoints.GET_STATUS.call(), progress, resumeHint);
     this.interruptNotice = new InterruptNotice(progress, resumeHint);
   }
 

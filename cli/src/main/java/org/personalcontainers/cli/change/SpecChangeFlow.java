@@ -11,9 +11,9 @@ import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -37,14 +37,6 @@ public final class SpecChangeFlow {
     this.format = OutputFormat.of(args);
   }
 
-  /** The API request that makes the change. */
-  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-  public record ChangeRequest(String method, RequestTarget target, byte[] body) {
-    public static ChangeRequest of(String method, String path) {
-      return new ChangeRequest(method, RequestTarget.of(path), new byte[0]);
-    }
-  }
-
   /** Returns a help page with the options that all spec changes share. */
   public static CommandSpec helpPage(
       CliCommand command, String synopsis, List<String> description, List<String> examples) {
@@ -56,8 +48,8 @@ public final class SpecChangeFlow {
         .addOption(EndpointResolver.option());
   }
 
-  public ExitCode execute(ChangeRequest request) {
-    ApplySpecResult preview = send(request, request.target().with("dry", "yes"));
+  public ExitCode execute(ApiCall<?, ApplySpecResult> request) {
+    ApplySpecResult preview = client.send(request.dryRun());
     if (preview.outcome() == ApplySpecResult.Outcome.UNCHANGED) {
       return reportUnchanged(preview);
     }
@@ -76,10 +68,6 @@ public final class SpecChangeFlow {
       case NO -> ExitCode.FAILURE;
       case YES -> applyAndWatch(request);
     };
-  }
-
-  private ApplySpecResult send(ChangeRequest request, RequestTarget target) {
-    return client.send(request.method(), target, request.body(), codec);
   }
 
   private ExitCode reportUnchanged(ApplySpecResult preview) {
@@ -114,9 +102,9 @@ public final class SpecChangeFlow {
     new ResponseOutput<>(codec, change, tables).print(console.out(), format);
   }
 
-  private ExitCode applyAndWatch(ChangeRequest request) {
+  private ExitCode applyAndWatch(ApiCall<?, ApplySpecResult> request) {
     try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
-      ApplySpecResult change = send(request, request.target());
+      ApplySpecResult change = client.send(request);
       if (format != OutputFormat.TABLE) {
         show(change);
       } else if (change.outcome() == ApplySpecResult.Outcome.CHANGED) {

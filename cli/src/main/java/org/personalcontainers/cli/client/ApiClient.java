@@ -5,13 +5,17 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliMessageFormatter;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.UnknownOutcomeHint;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
@@ -28,11 +32,6 @@ import org.personalcontainers.transport.http.RequestTarget;
 public final class ApiClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final byte[] EMPTY_BODY = new byte[0];
-
-  /** The status that a manager without a cluster returns. */
-  private static final int NO_CLUSTER = 421;
-
-  private static final RequestTarget CLUSTER = RequestTarget.of("/v1/cluster");
 
   private final ApiTransport transport;
 
@@ -63,8 +62,14 @@ public final class ApiClient implements AutoCloseable {
     return name().startsWith("https:");
   }
 
-  public <T> T get(RequestTarget target, JsonCodec<T> codec) {
-    T response = read(call("GET", target, EMPTY_BODY), codec);
+  /** Calls an endpoint that needs no parameters. */
+  public <R> R send(ApiEndpoint<NoBody, R> endpoint) {
+    return send(endpoint.call());
+  }
+
+  /** Sends a request and returns the decoded response. Throws {@link CliException} on an error. */
+  public <R> R send(ApiCall<?, R> call) {
+    R response = read(requireSuccess(exchange(call)), call.endpoint().responseType());
     if (response instanceof ClusterStatus status) {
       transport.updateManagers(status);
     }
@@ -76,40 +81,25 @@ public final class ApiClient implements AutoCloseable {
    * contexts.
    */
   public ClusterName cluster() {
-    return get(CLUSTER, JsonCodec.of(ClusterInfo.class)).cluster();
+    return send(ApiEndpoints.GET_CLUSTER).cluster();
   }
 
   /** Returns empty if the resource does not exist or there is no cluster. */
-  public <T> Optional<T> find(RequestTarget target, JsonCodec<T> codec) {
-    ClientResponse response = exchange("GET", target, EMPTY_BODY);
-    if (response.status() == 404 || response.status() == NO_CLUSTER) {
+  public <R> Optional<R> find(ApiCall<?, R> call) {
+    ClientResponse response = exchange(call);
+    if (!response.isSuccess()
+        && Set.of(ErrorCode.NOT_FOUND, ErrorCode.NO_CLUSTER)
+            .contains(parseError(response).code())) {
       return Optional.empty();
     }
-    return Optional.of(read(requireSuccess(response), codec));
+    return Optional.of(read(requireSuccess(response), call.endpoint().responseType()));
   }
 
-  public <T> T send(String method, RequestTarget target, JsonCodec<T> codec) {
-    return read(call(method, target, EMPTY_BODY), codec);
-  }
-
-  public <B, T> T send(
-      String method, RequestTarget target, JsonCodec<B> bodyCodec, B body, JsonCodec<T> codec) {
-    return read(call(method, target, bodyCodec.write(body)), codec);
-  }
-
-  /** Sends a body that is already encoded. */
-  public <T> T send(String method, RequestTarget target, byte[] body, JsonCodec<T> codec) {
-    return read(call(method, target, body), codec);
-  }
-
-  /** Sends a request whose response has no body. */
-  public void send(String method, RequestTarget target) {
-    call(method, target, EMPTY_BODY);
-  }
-
-  private <T> T read(ClientResponse response, JsonCodec<T> codec) {
+  private <R> R read(ClientResponse response, Class<R> type) {
     try {
-      return codec.read(response.body());
+      return type == NoBody.class
+          ? type.cast(NoBody.INSTANCE)
+          : JsonCodec.large(type).read(response.body());
     } catch (DecodeException e) {
       throw CliException.failed(
           "cannot parse the response from "
@@ -120,15 +110,19 @@ public final class ApiClient implements AutoCloseable {
     }
   }
 
-  private ClientResponse call(String method, RequestTarget target, byte[] body) {
-    return requireSuccess(exchange(method, target, body));
+  private <Q> ClientResponse exchange(ApiCall<Q, ?> call) {
+    byte[] body =
+        call.body()
+            .map(value -> JsonCodec.of(call.endpoint().requestType()).write(value))
+            .orElse(EMPTY_BODY);
+    return exchange(call.endpoint().method(), new RequestTarget(call.path(), call.query()), body);
   }
 
   private ClientResponse requireSuccess(ClientResponse response) {
     if (response.isSuccess()) {
       return response;
     }
-    throw toException(response.status(), response);
+    throw toException(response);
   }
 
   private ClientResponse exchange(String method, RequestTarget target, byte[] body) {
@@ -157,7 +151,7 @@ public final class ApiClient implements AutoCloseable {
             + " personal-containers-agent";
   }
 
-  private CliException toException(int status, ClientResponse response) {
+  private CliException toException(ClientResponse response) {
     ApiError error = parseError(response);
     StringJoiner lines = new StringJoiner("\n");
     lines.add(error.message());
@@ -171,14 +165,15 @@ public final class ApiClient implements AutoCloseable {
     if (!error.remedy().isEmpty()) {
       lines.add(error.remedy());
     }
-    return exceptionFor(status, lines.toString())
+    return exceptionFor(error.code(), lines.toString())
         .withProblems(error.problems().stream().map(CliMessageFormatter::splitRemedy).toList());
   }
 
-  private static CliException exceptionFor(int status, String message) {
-    return switch (status) {
-      case 400, 404, 422 -> CliException.invalidInput(message);
-      case NO_CLUSTER, 503 -> CliException.unreachable(message);
+  private static CliException exceptionFor(ErrorCode code, String message) {
+    return switch (code) {
+      case BAD_REQUEST, NOT_FOUND, UNKNOWN_ENDPOINT, UNPROCESSABLE, INVALID_SPEC, INVALID_STACK ->
+          CliException.invalidInput(message);
+      case NO_CLUSTER, UNAVAILABLE, NO_LEADER, UNKNOWN_OUTCOME -> CliException.unreachable(message);
       default -> CliException.failed(message);
     };
   }

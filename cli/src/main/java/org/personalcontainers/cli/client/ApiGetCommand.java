@@ -8,16 +8,15 @@ import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** A command that sends one GET request and prints the response. */
 public interface ApiGetCommand<T> extends CliCommand {
-  RequestTarget target(ParseResult args);
-
-  JsonCodec<T> codec();
+  ApiCall<NoBody, T> request(ParseResult args);
 
   List<TextTable> tables(T response);
 
@@ -25,8 +24,11 @@ public interface ApiGetCommand<T> extends CliCommand {
   default ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      T response = client.get(target(args), codec());
-      new ResponseOutput<>(codec(), response, tables(response)).print(console.out(), format);
+      ApiCall<NoBody, T> request = request(args);
+      T response = client.send(request);
+      new ResponseOutput<>(
+              JsonCodec.large(request.endpoint().responseType()), response, tables(response))
+          .print(console.out(), format);
       return ExitCode.SUCCESS;
     }
   }

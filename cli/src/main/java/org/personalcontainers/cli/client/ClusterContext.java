@@ -13,13 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.transport.disk.DurableFile;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ExpectedPeer;
-import org.personalcontainers.transport.http.RequestTarget;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
@@ -128,7 +126,7 @@ public record ClusterContext(Path directory) {
   /** Discovers the other managers. If this fails, the next status request discovers them. */
   public void discoverManagers(CliConsole console) {
     try (ApiClient client = open(console)) {
-      client.get(RequestTarget.of("/v1/status"), JsonCodec.of(ClusterStatus.class));
+      client.send(ApiEndpoints.GET_STATUS);
     } catch (CliException ignored) {
       // The context is still usable.
     }

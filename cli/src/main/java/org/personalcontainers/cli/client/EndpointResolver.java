@@ -11,11 +11,9 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.BootstrapMessages.Membership;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -142,8 +140,7 @@ public final class EndpointResolver {
   /** Returns the join state reported by the local agent, or empty if the agent is unreachable. */
   private Optional<Candidates> agentJoinState() {
     try (ApiClient agent = agent()) {
-      return Optional.of(
-          agent.get(RequestTarget.of("/v1/join-requests"), JsonCodec.of(Candidates.class)));
+      return Optional.of(agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS));
     } catch (CliException unreachable) {
       return Optional.empty();
     }

@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.Enrollment;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ExpectedPeer;
-import org.personalcontainers.transport.http.RequestTarget;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.InvalidCredentialException;
@@ -61,11 +60,7 @@ public final class EnrollmentClient {
       ApiClient client, EnrollmentCode code, TlsChannelBinding exporter, TlsIdentity unenrolled) {
     String proof = EnrollmentCode.userProof(code.verifier(), exporter, unenrolled.publicKey());
     return client.send(
-        "POST",
-        RequestTarget.of("/v1/users"),
-        JsonCodec.of(Enrollment.RedeemRequest.class),
-        new Enrollment.RedeemRequest(code.id(), proof),
-        JsonCodec.of(Enrollment.Credentials.class));
+        ApiEndpoints.REDEEM_ENROLLMENT.call(new Enrollment.RedeemRequest(code.id(), proof)));
   }
 
   private static void verifyCluster(

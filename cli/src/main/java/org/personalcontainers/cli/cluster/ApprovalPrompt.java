@@ -4,18 +4,17 @@ import java.util.List;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.ParseResult;
 
 /** Lists, confirms and grants approvals for destructive steps. */
 public record ApprovalPrompt(ApiClient client, ParseResult args, CliConsole console) {
-  private static final String ENDPOINT = "/v1/approvals";
 
   /** Returns all open approvals, including those that are granted but not yet executed. */
   public List<ApprovalList.Approval> list() {
-    return client.get(RequestTarget.of(ENDPOINT), JsonCodec.of(ApprovalList.class)).approvals();
+    return client.send(ApiEndpoints.LIST_APPROVALS).approvals();
   }
 
   /** Asks the user for confirmation. Throws if there is no terminal. */
@@ -28,9 +27,6 @@ public record ApprovalPrompt(ApiClient client, ParseResult args, CliConsole cons
 
   /** Grants the approval and returns it. */
   public ApprovalList.Approval approve(ApprovalList.Approval approval) {
-    return client.send(
-        "POST",
-        RequestTarget.of(ENDPOINT + "/" + approval.id()),
-        JsonCodec.of(ApprovalList.Approval.class));
+    return client.send(ApiEndpoints.APPROVE.with(ApiParameters.APPROVAL, approval.id()));
   }
 }

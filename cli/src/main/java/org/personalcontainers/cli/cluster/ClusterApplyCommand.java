@@ -9,9 +9,9 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.api.ClusterInfo;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApplySpecResult;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -69,11 +69,10 @@ final class ClusterApplyCommand implements CliCommand {
     }
   }
 
-  private static SpecChangeFlow.ChangeRequest changeRequest(
+  private static ApiCall<?, ApplySpecResult> changeRequest(
       ApiClient client, ParseResult args, String yaml, String reason) {
     if (!args.hasMatchedOption(REVISION)) {
-      long latest =
-          client.get(RequestTarget.of("/v1/cluster"), JsonCodec.of(ClusterInfo.class)).revision();
+      long latest = client.send(ApiEndpoints.GET_CLUSTER).revision();
       return SpecUpdateRequests.withoutBaseRevision(yaml, latest, reason);
     }
     long baseRevision =

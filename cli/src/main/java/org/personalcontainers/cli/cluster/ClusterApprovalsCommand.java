@@ -5,9 +5,10 @@ import java.util.List;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApprovalList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.core.api.NoBody;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -35,13 +36,8 @@ final class ClusterApprovalsCommand implements ApiGetCommand<ApprovalList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/approvals");
-  }
-
-  @Override
-  public JsonCodec<ApprovalList> codec() {
-    return JsonCodec.of(ApprovalList.class);
+  public ApiCall<NoBody, ApprovalList> request(ParseResult args) {
+    return ApiEndpoints.LIST_APPROVALS.call();
   }
 
   @Override

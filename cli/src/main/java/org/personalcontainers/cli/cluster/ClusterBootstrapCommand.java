@@ -7,6 +7,7 @@ import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
+import org.personalcontainers.cli.client.AgentSocketEndpoints;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.client.UnreachableRetry;
@@ -19,16 +20,16 @@ import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.BootstrapMessages.Preview;
 import org.personalcontainers.core.api.BootstrapMessages.Request;
 import org.personalcontainers.core.api.BootstrapMessages.Result;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.RevisionList;
-import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -46,14 +47,6 @@ final class ClusterBootstrapCommand implements CliCommand {
   private static final String INTERRUPT_MESSAGE =
       "The bootstrap is not complete and does not continue in the background.\n"
           + "To resume it, run the same command again: pcctl cluster bootstrap";
-
-  /** A holder class, so that listing this command in a help page does not initialize the codecs. */
-  private static final class Api {
-    static final RequestTarget ENDPOINT = RequestTarget.of("/v1/bootstrap");
-    static final JsonCodec<Request> REQUEST = JsonCodec.of(Request.class);
-    static final JsonCodec<Preview> PREVIEW = JsonCodec.of(Preview.class);
-    static final JsonCodec<Result> RESULT = JsonCodec.of(Result.class);
-  }
 
   @Override
   public String name() {
@@ -103,15 +96,14 @@ final class ClusterBootstrapCommand implements CliCommand {
     TraceRecorder trace = new TraceRecorder(optionValue(args, TRACE));
     EndpointResolver resolver = new EndpointResolver(console);
     try (ApiClient agent = resolver.agent()) {
-      Candidates candidates =
-          agent.get(RequestTarget.of("/v1/join-requests"), JsonCodec.of(Candidates.class));
+      Candidates candidates = agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS);
       if (candidates.obstacle().isEmpty()) {
         if (format == OutputFormat.TABLE) {
           BootstrapTables.pendingNodes(candidates).print(console.out());
           console.out().print("\n");
           console.out().flush();
         }
-        trace.record("start manager", () -> agent.send("POST", RequestTarget.of("/v1/manager")));
+        trace.record("start manager", () -> agent.send(AgentSocketEndpoints.START_MANAGER));
       }
       Optional<ClusterInfo> cluster = UnreachableRetry.call(console, () -> localCluster(resolver));
       if (cluster.isPresent()) {
@@ -143,7 +135,7 @@ final class ClusterBootstrapCommand implements CliCommand {
 
   /** Fails if the manager has just started and has not loaded its state yet. */
   private static Optional<ClusterInfo> findCluster(ApiClient manager) {
-    return manager.find(RequestTarget.of("/v1/cluster"), JsonCodec.of(ClusterInfo.class));
+    return manager.find(ApiEndpoints.GET_CLUSTER.call());
   }
 
   /**
@@ -203,14 +195,10 @@ final class ClusterBootstrapCommand implements CliCommand {
   private static boolean matchesExistingSpec(ApiClient manager, Optional<String> yaml) {
     Optional<String> first =
         manager
-            .find(RequestTarget.of("/v1/history/1"), JsonCodec.of(RevisionList.Revision.class))
+            .find(ApiEndpoints.GET_REVISION.with(ApiParameters.REVISION, 1L))
             .map(RevisionList.Revision::yaml);
     return yaml.equals(first)
-        || yaml.equals(
-            Optional.of(
-                manager
-                    .get(RequestTarget.of("/v1/spec"), JsonCodec.of(SpecRevision.class))
-                    .yaml()));
+        || yaml.equals(Optional.of(manager.send(ApiEndpoints.GET_SPEC).yaml()));
   }
 
   private static void rejectBootstrap(String reason, String hint) {
@@ -242,7 +230,8 @@ final class ClusterBootstrapCommand implements CliCommand {
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     List<TextTable> tables = BootstrapTables.tables(preview);
     if (dryRun || format == OutputFormat.TABLE) {
-      new ResponseOutput<>(Api.PREVIEW, preview, tables).print(console.out(), format);
+      new ResponseOutput<>(JsonCodec.large(Preview.class), preview, tables)
+          .print(console.out(), format);
     } else {
       tables.forEach(table -> table.print(console.err()));
     }
@@ -258,7 +247,7 @@ final class ClusterBootstrapCommand implements CliCommand {
   }
 
   private static Preview sendDryRun(ApiClient manager, Request request) {
-    return manager.send("POST", Api.ENDPOINT.with("dry", "yes"), Api.REQUEST, request, Api.PREVIEW);
+    return manager.send(ApiEndpoints.PLAN_BOOTSTRAP.call(request));
   }
 
   /** Bootstraps with exactly the spec that the user confirmed. */
@@ -304,7 +293,7 @@ final class ClusterBootstrapCommand implements CliCommand {
   }
 
   private static Result sendBootstrap(ApiClient manager, Request request) {
-    return manager.send("POST", Api.ENDPOINT, Api.REQUEST, request, Api.RESULT);
+    return manager.send(ApiEndpoints.BOOTSTRAP.call(request));
   }
 
   private static ExitCode watchResult(
@@ -317,7 +306,8 @@ final class ClusterBootstrapCommand implements CliCommand {
     try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(manager, console, format)) {
       Result result = bootstrap.get();
       if (format != OutputFormat.TABLE) {
-        new ResponseOutput<>(Api.RESULT, result, List.of()).print(console.out(), format);
+        new ResponseOutput<>(JsonCodec.of(Result.class), result, List.of())
+            .print(console.out(), format);
       }
       console.out().flush();
       return CliOptions.isSet(args, CliOptions.NO_WAIT)

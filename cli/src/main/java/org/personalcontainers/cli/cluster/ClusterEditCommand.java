@@ -19,9 +19,11 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -65,8 +67,7 @@ final class ClusterEditCommand implements CliCommand {
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      SpecRevision current =
-          client.get(RequestTarget.of("/v1/spec"), JsonCodec.of(SpecRevision.class));
+      SpecRevision current = client.send(ApiEndpoints.GET_SPEC);
       Path file = writeTempFile(current);
       openEditor(file, console);
       String yaml = read(file);
@@ -95,7 +96,7 @@ final class ClusterEditCommand implements CliCommand {
     ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.of(args));
     try (InterruptNotice _ = new InterruptNotice(progress, "Your edits are saved in " + file)) {
       String yaml = ClusterSpecFile.load(file.toString(), console.in()).validatedText();
-      SpecChangeFlow.ChangeRequest request =
+      ApiCall<?, ApplySpecResult> request =
           SpecUpdateRequests.basedOn(yaml, current.revision(), "edit");
       ExitCode code = new SpecChangeFlow(client, args, console).execute(request);
       if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
@@ -116,7 +117,7 @@ final class ClusterEditCommand implements CliCommand {
   /** Returns the current spec, or the original one if the manager is unavailable. */
   private static SpecRevision latestSpec(ApiClient client, SpecRevision original) {
     try {
-      return client.get(RequestTarget.of("/v1/spec"), JsonCodec.of(SpecRevision.class));
+      return client.send(ApiEndpoints.GET_SPEC);
     } catch (CliException unavailable) {
       return original;
     }

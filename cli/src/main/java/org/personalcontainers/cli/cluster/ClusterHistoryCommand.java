@@ -11,9 +11,12 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -41,13 +44,8 @@ final class ClusterHistoryCommand implements ApiGetCommand<RevisionList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/history");
-  }
-
-  @Override
-  public JsonCodec<RevisionList> codec() {
-    return JsonCodec.of(RevisionList.class);
+  public ApiCall<NoBody, RevisionList> request(ParseResult args) {
+    return ApiEndpoints.LIST_REVISIONS.call();
   }
 
   @Override
@@ -73,7 +71,8 @@ final class ClusterHistoryCommand implements ApiGetCommand<RevisionList> {
     OutputFormat format = OutputFormat.of(args);
     JsonCodec<RevisionList.Revision> codec = JsonCodec.of(RevisionList.Revision.class);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      RevisionList.Revision entry = client.get(RequestTarget.of("/v1/history/" + revision), codec);
+      RevisionList.Revision entry =
+          client.send(ApiEndpoints.GET_REVISION.with(ApiParameters.REVISION, revision));
       if (format == OutputFormat.TABLE) {
         show(entry, console);
       } else {

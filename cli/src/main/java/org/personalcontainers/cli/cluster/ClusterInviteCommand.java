@@ -19,11 +19,11 @@ import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -71,11 +71,7 @@ final class ClusterInviteCommand implements CliCommand {
       }
       Enrollment.Created created =
           client.send(
-              "POST",
-              RequestTarget.of("/v1/enrollments"),
-              JsonCodec.of(Enrollment.Request.class),
-              new Enrollment.Request(name, Optional.of(role)),
-              codec);
+              ApiEndpoints.CREATE_ENROLLMENT.call(new Enrollment.Request(name, Optional.of(role))));
       TextTable table =
           new TextTable(
               List.of(
@@ -101,8 +97,7 @@ final class ClusterInviteCommand implements CliCommand {
   /** An enrollment code must be redeemed at the leader. */
   private static String leaderUrl(ApiClient client) {
     try {
-      return leaderUrlFrom(
-          client.get(RequestTarget.of("/v1/status"), JsonCodec.of(ClusterStatus.class)));
+      return leaderUrlFrom(client.send(ApiEndpoints.GET_STATUS));
     } catch (CliException unavailable) {
       // The code has been created and is shown only once, so this error must not hide it.
       return "https://MANAGER:7670";

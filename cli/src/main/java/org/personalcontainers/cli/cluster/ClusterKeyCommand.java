@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
+import org.personalcontainers.cli.client.AgentSocketEndpoints;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;
@@ -22,12 +23,12 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
-import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.JoinKey;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -95,7 +96,7 @@ final class ClusterKeyCommand implements CliCommand {
     }
     try (ApiClient client = manager.get()) {
       // A bootstrap that was canceled or only previewed leaves a manager without a cluster.
-      if (client.find(RequestTarget.of("/v1/cluster"), JsonCodec.of(ClusterInfo.class)).isEmpty()) {
+      if (client.find(ApiEndpoints.GET_CLUSTER.call()).isEmpty()) {
         return createFirstKey(resolver, args, console);
       }
       JoinKeyOptions.warnIfOpen(args, console);
@@ -103,13 +104,7 @@ final class ClusterKeyCommand implements CliCommand {
         return printDryRun(describeLimits(request.uses(), request.ttl()), args, console);
       }
       JsonCodec<JoinKeyList.Created> codec = JsonCodec.of(JoinKeyList.Created.class);
-      JoinKeyList.Created created =
-          client.send(
-              "POST",
-              RequestTarget.of("/v1/keys"),
-              JsonCodec.of(JoinKeyList.CreateRequest.class),
-              request,
-              codec);
+      JoinKeyList.Created created = client.send(ApiEndpoints.CREATE_JOIN_KEY.call(request));
       TextTable table =
           new TextTable(
               List.of(
@@ -161,8 +156,7 @@ final class ClusterKeyCommand implements CliCommand {
    */
   private static boolean belongsToCluster(EndpointResolver resolver) {
     try (ApiClient agent = resolver.agent()) {
-      Candidates candidates =
-          agent.get(RequestTarget.of("/v1/join-requests"), JsonCodec.of(Candidates.class));
+      Candidates candidates = agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS);
       return candidates.obstacle().isPresent();
     } catch (CliException unavailable) {
       return false;
@@ -172,7 +166,7 @@ final class ClusterKeyCommand implements CliCommand {
   private static ExitCode list(ParseResult args, CliConsole console) {
     JsonCodec<JoinKeyList> codec = JsonCodec.of(JoinKeyList.class);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      JoinKeyList keys = client.get(RequestTarget.of("/v1/keys"), codec);
+      JoinKeyList keys = client.send(ApiEndpoints.LIST_JOIN_KEYS);
       new ResponseOutput<>(codec, keys, List.of(table(keys)))
           .print(console.out(), OutputFormat.of(args));
       return ExitCode.SUCCESS;
@@ -218,7 +212,7 @@ final class ClusterKeyCommand implements CliCommand {
       if (ConfirmationPrompt.confirm(question, args, console) == ConfirmationPrompt.Choice.NO) {
         return ExitCode.FAILURE;
       }
-      client.send("DELETE", RequestTarget.of("/v1/keys/" + id));
+      client.send(ApiEndpoints.REVOKE_JOIN_KEY.with(ApiParameters.JOIN_KEY, key.id()));
       JoinKeyList.Key revoked =
           new JoinKeyList.Key(key.id(), JoinKeyList.State.REVOKED, key.expiresIn(), key.uses());
       return show(
@@ -240,7 +234,7 @@ final class ClusterKeyCommand implements CliCommand {
   }
 
   private static JoinKeyList.Key findKey(ApiClient client, String id) {
-    return client.get(RequestTarget.of("/v1/keys"), JsonCodec.of(JoinKeyList.class)).keys().stream()
+    return client.send(ApiEndpoints.LIST_JOIN_KEYS).keys().stream()
         .filter(key -> key.id().value().equals(id))
         .findFirst()
         .orElseThrow(

@@ -12,9 +12,9 @@ import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -58,13 +58,7 @@ final class ClusterPlanCommand implements CliCommand {
             .map(name -> ClusterSpecFile.load(name, console.in()).validatedText());
     JsonCodec<PlanResponse> codec = JsonCodec.of(PlanResponse.class);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      PlanResponse plan =
-          client.send(
-              "POST",
-              RequestTarget.of("/v1/plan"),
-              JsonCodec.of(PlanResponse.Request.class),
-              new PlanResponse.Request(yaml),
-              codec);
+      PlanResponse plan = client.send(ApiEndpoints.PLAN_SPEC.call(new PlanResponse.Request(yaml)));
       new ResponseOutput<>(codec, plan, PlanTables.tables(plan)).print(console.out(), format);
       return ExitCode.SUCCESS;
     }

@@ -12,9 +12,9 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -51,10 +51,10 @@ final class ClusterRecoverCommand implements CliCommand {
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
-    RequestTarget endpoint = RequestTarget.of("/v1/recovery");
+
     JsonCodec<RecoveryResult> codec = JsonCodec.of(RecoveryResult.class);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      RecoveryResult preview = client.send("POST", endpoint.with("dry", "yes"), codec);
+      RecoveryResult preview = client.send(ApiEndpoints.RECOVER.call().dryRun());
       console.warn(
           "the nodes have seen revision %d, but the manager has revision %d; the changes in between will be lost"
               .formatted(preview.highestSeenRevision(), preview.revision()));
@@ -68,7 +68,7 @@ final class ClusterRecoverCommand implements CliCommand {
         return ExitCode.FAILURE;
       }
       try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
-        RecoveryResult result = client.send("POST", endpoint, codec);
+        RecoveryResult result = client.send(ApiEndpoints.RECOVER);
         new ResponseOutput<>(codec, result, List.of()).print(console.out(), format);
         return watch.awaitConvergence(preview.revision());
       }

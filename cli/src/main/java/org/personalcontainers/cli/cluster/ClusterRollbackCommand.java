@@ -9,10 +9,10 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.api.ClusterInfo;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.RevisionList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -45,23 +45,18 @@ final class ClusterRollbackCommand implements CliCommand {
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      long current =
-          client.get(RequestTarget.of("/v1/cluster"), JsonCodec.of(ClusterInfo.class)).revision();
+      long current = client.send(ApiEndpoints.GET_CLUSTER).revision();
       return new SpecChangeFlow(client, args, console).execute(changeRequest(args, current));
     }
   }
 
-  private static SpecChangeFlow.ChangeRequest changeRequest(ParseResult args, long current) {
+  private static ApiCall<?, ApplySpecResult> changeRequest(ParseResult args, long current) {
     String argument = args.matchedPositionalValue(0, "");
     long revision =
         argument.isEmpty() ? current - 1 : SpecUpdateRequests.parseNumber("REVISION", argument);
     if (revision < 1) {
       throw CliException.invalidInput("no revision before revision " + current);
     }
-    return new SpecChangeFlow.ChangeRequest(
-        "POST",
-        RequestTarget.of("/v1/rollback"),
-        JsonCodec.of(RevisionList.RollbackTarget.class)
-            .write(new RevisionList.RollbackTarget(revision, current)));
+    return ApiEndpoints.ROLLBACK_SPEC.call(new RevisionList.RollbackTarget(revision, current));
   }
 }

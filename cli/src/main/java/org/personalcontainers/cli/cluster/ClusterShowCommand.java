@@ -9,11 +9,10 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.SpecRevision;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -77,8 +76,7 @@ final class ClusterShowCommand implements CliCommand {
 
   private static ClusterSpecFile fetchSpec(ParseResult args, CliConsole console) {
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      SpecRevision current =
-          client.get(RequestTarget.of("/v1/spec"), JsonCodec.of(SpecRevision.class));
+      SpecRevision current = client.send(ApiEndpoints.GET_SPEC);
       return ClusterSpecFile.ofText("revision " + current.revision(), current.yaml());
     }
   }

@@ -12,9 +12,11 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -47,13 +49,8 @@ final class ClusterStatusCommand implements ApiGetCommand<ClusterStatus> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/status");
-  }
-
-  @Override
-  public JsonCodec<ClusterStatus> codec() {
-    return JsonCodec.of(ClusterStatus.class);
+  public ApiCall<NoBody, ClusterStatus> request(ParseResult args) {
+    return ApiEndpoints.GET_STATUS.call();
   }
 
   @Override
@@ -71,8 +68,9 @@ final class ClusterStatusCommand implements ApiGetCommand<ClusterStatus> {
         ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
       ExitCode code = watch.awaitConvergence(0);
       if (format != OutputFormat.TABLE) {
-        ClusterStatus last = client.get(target(args), codec());
-        new ResponseOutput<>(codec(), last, tables(last)).print(console.out(), format);
+        ClusterStatus last = client.send(request(args));
+        new ResponseOutput<>(JsonCodec.of(ClusterStatus.class), last, tables(last))
+            .print(console.out(), format);
       }
       return code;
     }

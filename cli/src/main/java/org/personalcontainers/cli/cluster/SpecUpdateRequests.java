@@ -1,10 +1,11 @@
 package org.personalcontainers.cli.cluster;
 
-import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.SpecRevision;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 
 /** Builds the requests that submit a complete cluster.yml to the manager. */
 final class SpecUpdateRequests {
@@ -15,11 +16,10 @@ final class SpecUpdateRequests {
    *
    * @param revision the revision that the file is based on
    */
-  static SpecChangeFlow.ChangeRequest basedOn(String yaml, long revision, String reason) {
-    return new SpecChangeFlow.ChangeRequest(
-        "PUT",
-        RequestTarget.of("/v1/spec").with("reason", reason),
-        JsonCodec.of(SpecRevision.class).write(new SpecRevision(revision, yaml)));
+  static ApiCall<?, ApplySpecResult> basedOn(String yaml, long revision, String reason) {
+    return ApiEndpoints.APPLY_SPEC
+        .call(new SpecRevision(revision, yaml))
+        .with(ApiParameters.REASON, reason);
   }
 
   /**
@@ -28,10 +28,8 @@ final class SpecUpdateRequests {
    *
    * @param latest the current revision
    */
-  static SpecChangeFlow.ChangeRequest withoutBaseRevision(String yaml, long latest, String reason) {
-    SpecChangeFlow.ChangeRequest request = basedOn(yaml, latest, reason);
-    return new SpecChangeFlow.ChangeRequest(
-        request.method(), request.target().with("unseen", "yes"), request.body());
+  static ApiCall<?, ApplySpecResult> withoutBaseRevision(String yaml, long latest, String reason) {
+    return basedOn(yaml, latest, reason).with(ApiParameters.REJECT_OLD_REVISION, true);
   }
 
   static long parseNumber(String label, String text) {

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.TimingTrace;
 import org.personalcontainers.core.api.TraceEvents;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 
 /**
  * Records how long each phase of a command takes. If a trace file was requested, writes these spans
@@ -82,8 +82,7 @@ final class TraceRecorder {
   private void write(String name, ApiClient manager) {
     List<TimingTrace.Span> all = new ArrayList<>(spans);
     all.add(new TimingTrace.Span(SELF, "total", startedAt, Instant.now()));
-    all.addAll(
-        manager.get(RequestTarget.of("/v1/trace"), JsonCodec.large(TimingTrace.class)).spans());
+    all.addAll(manager.send(ApiEndpoints.GET_TRACE).spans());
     all.removeIf(span -> span.start().isBefore(startedAt));
     try {
       Files.writeString(

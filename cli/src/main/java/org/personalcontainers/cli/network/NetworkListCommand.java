@@ -5,9 +5,10 @@ import java.util.List;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.NetworkList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.core.api.NoBody;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -33,13 +34,8 @@ final class NetworkListCommand implements ApiGetCommand<NetworkList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/networks");
-  }
-
-  @Override
-  public JsonCodec<NetworkList> codec() {
-    return JsonCodec.of(NetworkList.class);
+  public ApiCall<NoBody, NetworkList> request(ParseResult args) {
+    return ApiEndpoints.LIST_NETWORKS.call();
   }
 
   @Override

@@ -15,21 +15,28 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ClusterInfo;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.transport.identity.KeyFingerprint;
 import picocli.CommandLine.ParseResult;
 
 /**
  * Shows the key of a pending node, asks the user for confirmation and admits the node with exactly
  * that key.
  *
- * @param endpoint the API path below the node
  * @param question the confirmation prompt, with a placeholder for the cluster name
  * @param successMessage the text printed after the node name on success
  */
-record AdmissionFlow(String endpoint, String question, String successMessage, FollowUp followUp) {
+record AdmissionFlow(
+    ApiEndpoint<NoBody, NoBody> endpoint,
+    String question,
+    String successMessage,
+    FollowUp followUp) {
   /** What happens after the node is admitted. */
   enum FollowUp {
     WATCH,
@@ -40,7 +47,7 @@ record AdmissionFlow(String endpoint, String question, String successMessage, Fo
   }
 
   ExitCode run(ParseResult args, CliConsole console) {
-    RequestTarget target = RequestTarget.of(NodeChangeRunner.path(args, endpoint));
+    ApiCall<NoBody, NoBody> request = NodeChangeRunner.call(endpoint, args);
     OutputFormat format = OutputFormat.of(args);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       NodeList.PendingNode pendingNode =
@@ -57,7 +64,8 @@ record AdmissionFlow(String endpoint, String question, String successMessage, Fo
       }
       ExitCode watchResult;
       try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
-        client.send("POST", target.with("fingerprint", pendingNode.fingerprint()));
+        client.send(
+            request.with(ApiParameters.FINGERPRINT, new KeyFingerprint(pendingNode.fingerprint())));
         print(pendingNode, pendingNode.name() + " " + successMessage, console.out(), format);
         if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
           return finishWithoutWaiting(client, console);
@@ -89,7 +97,7 @@ record AdmissionFlow(String endpoint, String question, String successMessage, Fo
    * Returns the revision that includes the new node. The status of earlier revisions is irrelevant.
    */
   private static long revision(ApiClient client) {
-    return client.get(RequestTarget.of("/v1/cluster"), JsonCodec.of(ClusterInfo.class)).revision();
+    return client.send(ApiEndpoints.GET_CLUSTER).revision();
   }
 
   private static String describe(NodeList.PendingNode pendingNode) {
@@ -109,10 +117,7 @@ record AdmissionFlow(String endpoint, String question, String successMessage, Fo
   }
 
   private static NodeList.PendingNode findPendingNode(ApiClient client, String name) {
-    return client
-        .get(RequestTarget.of("/v1/nodes"), JsonCodec.of(NodeList.class))
-        .pending()
-        .stream()
+    return client.send(ApiEndpoints.LIST_NODES).pending().stream()
         .filter(pendingNode -> pendingNode.name().value().equals(name))
         .findFirst()
         .orElseThrow(

@@ -5,6 +5,7 @@ import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -32,8 +33,7 @@ final class NodeActivateCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    SpecChangeFlow.ChangeRequest request =
-        SpecChangeFlow.ChangeRequest.of("POST", NodeChangeRunner.path(args, "/activate"));
-    return NodeChangeRunner.execute(request, args, console);
+    return NodeChangeRunner.execute(
+        NodeChangeRunner.call(ApiEndpoints.ACTIVATE_NODE, args), args, console);
   }
 }

@@ -5,6 +5,7 @@ import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -36,7 +37,10 @@ final class NodeAdmitCommand implements CliCommand {
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     return new AdmissionFlow(
-            "/admit", "Admit this node to cluster %s?", "admitted", AdmissionFlow.FollowUp.WATCH)
+            ApiEndpoints.ADMIT_NODE,
+            "Admit this node to cluster %s?",
+            "admitted",
+            AdmissionFlow.FollowUp.WATCH)
         .run(args, console);
   }
 }

@@ -7,6 +7,10 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.spec.NodeName;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
@@ -19,17 +23,18 @@ final class NodeChangeRunner {
     return CliOptions.positional(0, "1", "NODE", "Node name");
   }
 
-  static String path(ParseResult args, String suffix) {
+  /** Returns a call for the node that the first argument names. */
+  static <Q, R> ApiCall<Q, R> call(ApiEndpoint<Q, R> endpoint, ParseResult args) {
     String name = args.matchedPositionalValue(0, "");
     try {
-      return "/v1/nodes/" + new NodeName(name) + suffix;
+      return endpoint.with(ApiParameters.NODE, new NodeName(name));
     } catch (IllegalArgumentException invalid) {
       throw CliException.invalidInput(invalid.getMessage() + "\nTo list nodes, run: pcctl node ls");
     }
   }
 
   static ExitCode execute(
-      SpecChangeFlow.ChangeRequest request, ParseResult args, CliConsole console) {
+      ApiCall<?, ApplySpecResult> request, ParseResult args, CliConsole console) {
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       return new SpecChangeFlow(client, args, console).execute(request);
     }

@@ -5,6 +5,7 @@ import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -37,8 +38,7 @@ final class NodeDrainCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    SpecChangeFlow.ChangeRequest request =
-        SpecChangeFlow.ChangeRequest.of("POST", NodeChangeRunner.path(args, "/drain"));
-    return NodeChangeRunner.execute(request, args, console);
+    return NodeChangeRunner.execute(
+        NodeChangeRunner.call(ApiEndpoints.DRAIN_NODE, args), args, console);
   }
 }

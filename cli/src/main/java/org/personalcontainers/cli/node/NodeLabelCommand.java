@@ -9,10 +9,11 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.NodeLabelChange;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -41,12 +42,10 @@ final class NodeLabelCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    RequestTarget target = RequestTarget.of(NodeChangeRunner.path(args, "/label"));
-    byte[] body =
-        JsonCodec.of(NodeLabelChange.class)
-            .write(parseLabels(args.matchedPositionalValue(1, new String[0])));
-    return NodeChangeRunner.execute(
-        new SpecChangeFlow.ChangeRequest("POST", target, body), args, console);
+    ApiCall<NodeLabelChange, ApplySpecResult> request =
+        NodeChangeRunner.call(ApiEndpoints.LABEL_NODE, args);
+    NodeLabelChange labels = parseLabels(args.matchedPositionalValue(1, new String[0]));
+    return NodeChangeRunner.execute(request.withBody(labels), args, console);
   }
 
   private static NodeLabelChange parseLabels(String... arguments) {

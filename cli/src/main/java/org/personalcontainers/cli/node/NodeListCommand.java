@@ -6,9 +6,10 @@ import org.personalcontainers.cli.change.StatusTables;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -34,13 +35,8 @@ final class NodeListCommand implements ApiGetCommand<NodeList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/nodes");
-  }
-
-  @Override
-  public JsonCodec<NodeList> codec() {
-    return JsonCodec.of(NodeList.class);
+  public ApiCall<NoBody, NodeList> request(ParseResult args) {
+    return ApiEndpoints.LIST_NODES.call();
   }
 
   @Override

@@ -5,6 +5,7 @@ import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -39,8 +40,7 @@ final class NodeRemoveCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    SpecChangeFlow.ChangeRequest request =
-        SpecChangeFlow.ChangeRequest.of("DELETE", NodeChangeRunner.path(args, ""));
-    return NodeChangeRunner.execute(request, args, console);
+    return NodeChangeRunner.execute(
+        NodeChangeRunner.call(ApiEndpoints.REMOVE_NODE, args), args, console);
   }
 }

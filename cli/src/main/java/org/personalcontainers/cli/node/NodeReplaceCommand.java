@@ -5,6 +5,7 @@ import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -44,7 +45,7 @@ final class NodeReplaceCommand implements CliCommand {
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     return new AdmissionFlow(
-            "/replace",
+            ApiEndpoints.REPLACE_NODE,
             "Replace the node in cluster %s with this machine and revoke the old machine's key?",
             "replaced",
             AdmissionFlow.FollowUp.REQUEST_APPROVALS)

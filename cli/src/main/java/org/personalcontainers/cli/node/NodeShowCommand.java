@@ -7,9 +7,10 @@ import org.personalcontainers.cli.change.PlanTables;
 import org.personalcontainers.cli.change.StatusTables;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeDetails;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -36,13 +37,8 @@ final class NodeShowCommand implements ApiGetCommand<NodeDetails> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of(NodeChangeRunner.path(args, ""));
-  }
-
-  @Override
-  public JsonCodec<NodeDetails> codec() {
-    return JsonCodec.of(NodeDetails.class);
+  public ApiCall<NoBody, NodeDetails> request(ParseResult args) {
+    return NodeChangeRunner.call(ApiEndpoints.GET_NODE, args);
   }
 
   @Override

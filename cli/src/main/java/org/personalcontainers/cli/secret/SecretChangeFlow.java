@@ -19,6 +19,9 @@ import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.stack.MonitorPeriod;
 import org.personalcontainers.cli.stack.StackProgressWatcher;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.SecretList;
 import org.personalcontainers.core.api.SetSecretRequest;
@@ -27,7 +30,6 @@ import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -51,7 +53,7 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
     SecretName name = parseName(args);
     return SecretInput.isRandom(args)
         ? createRandom(name, args, console)
-        : execute(name, target(name, ""), args, console);
+        : execute(name, ApiEndpoints.SET_SECRET.with(ApiParameters.SECRET, name), args, console);
   }
 
   /** The manager rejects the request if the secret exists, so no confirmation is needed. */
@@ -59,13 +61,18 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
     SetSecretRequest request = SecretInput.readRequest(name.value(), args, console);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       return new SecretChangeFlow(client, args, console)
-          .send(request, target(name, "").with("fresh", "yes"));
+          .send(
+              ApiEndpoints.SET_SECRET
+                  .call(request)
+                  .with(ApiParameters.SECRET, name)
+                  .with(ApiParameters.CREATE_ONLY, true));
     }
   }
 
   static ExitCode rotate(ParseResult args, CliConsole console) {
     SecretName name = parseName(args);
-    return execute(name, target(name, "/rotation"), args, console);
+    return execute(
+        name, ApiEndpoints.ROTATE_SECRET.with(ApiParameters.SECRET, name), args, console);
   }
 
   /**
@@ -73,7 +80,10 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
    * value is unchanged.
    */
   private static ExitCode execute(
-      SecretName name, RequestTarget endpoint, ParseResult args, CliConsole console) {
+      SecretName name,
+      ApiCall<SetSecretRequest, SetSecretResult> call,
+      ParseResult args,
+      CliConsole console) {
     boolean interactive = console.isTerminal();
     if (interactive && confirmBeforeInput(name, args, console) == ConfirmationPrompt.Choice.NO) {
       return ExitCode.FAILURE;
@@ -83,9 +93,9 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
       SecretChangeFlow flow = new SecretChangeFlow(client, args, console);
       boolean confirmed =
           interactive
-              || flow.confirmOverwrite(name, () -> flow.wouldChange(request, endpoint))
+              || flow.confirmOverwrite(name, () -> flow.wouldChange(call.withBody(request)))
                   == ConfirmationPrompt.Choice.YES;
-      return confirmed ? flow.send(request, endpoint) : ExitCode.FAILURE;
+      return confirmed ? flow.send(call.withBody(request)) : ExitCode.FAILURE;
     }
   }
 
@@ -101,10 +111,7 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
     if (CliOptions.isSet(args, CliOptions.DRY_RUN) || CliOptions.isSet(args, CliOptions.YES)) {
       return ConfirmationPrompt.Choice.YES;
     }
-    return client
-        .get(RequestTarget.of("/v1/secrets"), JsonCodec.of(SecretList.class))
-        .secrets()
-        .stream()
+    return client.send(ApiEndpoints.LIST_SECRETS).secrets().stream()
         .filter(secret -> secret.name().equals(name) && overwrites.getAsBoolean())
         .findFirst()
         .map(secret -> ConfirmationPrompt.confirm(question(secret), args, console))
@@ -118,17 +125,8 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
         .formatted(client.cluster(), secret.name(), stacks.isEmpty() ? "" : ", used by " + stacks);
   }
 
-  private boolean wouldChange(SetSecretRequest request, RequestTarget endpoint) {
-    return post(request, endpoint.with("dry", "yes")).outcome() != Outcome.UNCHANGED;
-  }
-
-  private SetSecretResult post(SetSecretRequest request, RequestTarget endpoint) {
-    return client.send(
-        "POST",
-        endpoint,
-        JsonCodec.of(SetSecretRequest.class),
-        request,
-        JsonCodec.of(SetSecretResult.class));
+  private boolean wouldChange(ApiCall<SetSecretRequest, SetSecretResult> call) {
+    return client.send(call.dryRun()).outcome() != Outcome.UNCHANGED;
   }
 
   static SecretName parseName(ParseResult args) {
@@ -139,13 +137,9 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
     }
   }
 
-  static RequestTarget target(SecretName name, String suffix) {
-    return RequestTarget.of("/v1/secrets/" + name + suffix);
-  }
-
-  private ExitCode send(SetSecretRequest request, RequestTarget endpoint) {
+  private ExitCode send(ApiCall<SetSecretRequest, SetSecretResult> call) {
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
-    SetSecretResult change = post(request, dryRun ? endpoint.with("dry", "yes") : endpoint);
+    SetSecretResult change = client.send(dryRun ? call.dryRun() : call);
     new ResponseOutput<>(JsonCodec.of(SetSecretResult.class), change, List.of(table(change)))
         .print(console.out(), OutputFormat.of(args));
     return dryRun || CliOptions.isSet(args, CliOptions.NO_WAIT) ? ExitCode.SUCCESS : watch(change);

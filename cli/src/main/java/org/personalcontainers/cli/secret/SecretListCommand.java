@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.SecretList;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -35,13 +36,8 @@ final class SecretListCommand implements ApiGetCommand<SecretList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/secrets");
-  }
-
-  @Override
-  public JsonCodec<SecretList> codec() {
-    return JsonCodec.of(SecretList.class);
+  public ApiCall<NoBody, SecretList> request(ParseResult args) {
+    return ApiEndpoints.LIST_SECRETS.call();
   }
 
   @Override

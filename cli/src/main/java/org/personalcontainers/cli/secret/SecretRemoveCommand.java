@@ -11,6 +11,10 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.MessageOutput;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.spec.SecretName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -45,9 +49,10 @@ final class SecretRemoveCommand implements CliCommand {
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
     SecretName name = SecretChangeFlow.parseName(args);
+    ApiCall<NoBody, NoBody> request = ApiEndpoints.REMOVE_SECRET.with(ApiParameters.SECRET, name);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        client.send("DELETE", SecretChangeFlow.target(name, "").with("dry", "yes"));
+        client.send(request.dryRun());
         return printResult(name, "would be removed", console, format);
       }
       String question =
@@ -55,7 +60,7 @@ final class SecretRemoveCommand implements CliCommand {
       if (ConfirmationPrompt.confirm(question, args, console) == ConfirmationPrompt.Choice.NO) {
         return ExitCode.FAILURE;
       }
-      client.send("DELETE", SecretChangeFlow.target(name, ""));
+      client.send(request);
       return printResult(name, "removed", console, format);
     }
   }

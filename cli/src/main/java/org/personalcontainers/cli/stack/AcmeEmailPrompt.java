@@ -8,16 +8,16 @@ import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -43,8 +43,7 @@ record AcmeEmailPrompt(ApiClient client, CliConsole console) {
   }
 
   private void prompt() {
-    SpecRevision current =
-        client.get(RequestTarget.of("/v1/spec"), JsonCodec.of(SpecRevision.class));
+    SpecRevision current = client.send(ApiEndpoints.GET_SPEC);
     if (lacksEmail(current.yaml())) {
       readEmail().ifPresent(email -> trySave(email, current));
     }
@@ -78,15 +77,11 @@ record AcmeEmailPrompt(ApiClient client, CliConsole console) {
   }
 
   private void save(EmailAddress email, SpecRevision current) {
-    RequestTarget target = RequestTarget.of("/v1/spec").with("reason", "stack deploy core");
+
     SpecRevision next = new SpecRevision(current.revision(), withEmail(email, current.yaml()));
     ApplySpecResult change =
         client.send(
-            "PUT",
-            target,
-            JsonCodec.of(SpecRevision.class),
-            next,
-            JsonCodec.of(ApplySpecResult.class));
+            ApiEndpoints.APPLY_SPEC.call(next).with(ApiParameters.REASON, "stack deploy core"));
     console.err().println("Email address saved in revision " + change.revision() + ".");
     console.err().flush();
   }

@@ -7,13 +7,15 @@ import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.output.TerminalSanitizer;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.StackName;
 
 /** The last log lines of recently failed tasks, which usually show the cause of the failure. */
 record FailedTaskLogs(List<StackLogs.Line> lines) {
-  private static final String TAIL_LINES = "10";
+  private static final long TAIL_LINES = 10;
 
   /** Recent lines may not be available yet, and a busy swarm may not return them in time. */
   private static final int MAX_ATTEMPTS = 3;
@@ -40,9 +42,11 @@ record FailedTaskLogs(List<StackLogs.Line> lines) {
     try {
       return new FailedTaskLogs(
           client
-              .get(
-                  LogViewer.logsTarget(stack).with("failed", "yes").with("tail", TAIL_LINES),
-                  LogPrinter.CODEC)
+              .send(
+                  ApiEndpoints.GET_STACK_LOGS
+                      .with(ApiParameters.STACK, stack)
+                      .with(ApiParameters.LOG_FAILED, true)
+                      .with(ApiParameters.LOG_TAIL, TAIL_LINES))
               .lines());
     } catch (CliException e) {
       return new FailedTaskLogs(List.of());

@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.SequencedSet;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.NodeList;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.transport.http.RequestTarget;
 
 /** Finds the addresses of the ingress nodes. */
 final class IngressNodes {
@@ -22,8 +20,7 @@ final class IngressNodes {
    */
   static SequencedSet<String> of(ApiClient client) {
     try {
-      List<ClusterStatus.Node> nodes =
-          client.get(RequestTarget.of("/v1/nodes"), JsonCodec.of(NodeList.class)).nodes();
+      List<ClusterStatus.Node> nodes = client.send(ApiEndpoints.LIST_NODES).nodes();
       List<ClusterStatus.Node> ingressNodes =
           nodes.stream().filter(IngressNodes::isIngress).toList();
       SequencedSet<String> hosts = new LinkedHashSet<>();

@@ -1,11 +1,13 @@
 package org.personalcontainers.cli.stack;
 
-import java.time.Duration;
 import java.util.Optional;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.output.HumanDurations;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.StackLogs;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -35,27 +37,24 @@ public final class LogOptions {
    * Adds the options to the request. With {@code --since} and no {@code --tail}, all lines that fit
    * in a response are requested.
    */
-  static RequestTarget applyTo(RequestTarget logs, ParseResult args) {
+  static ApiCall<NoBody, StackLogs> applyTo(ApiCall<NoBody, StackLogs> logs, ParseResult args) {
     Optional<String> duration = Optional.ofNullable(args.matchedOptionValue(SINCE, null));
     Optional<String> tail = Optional.ofNullable(args.matchedOptionValue(TAIL, null));
-    RequestTarget withSince =
-        duration.isPresent() ? logs.with("since", seconds(duration.get())) : logs;
+    ApiCall<NoBody, StackLogs> withSince =
+        duration.isPresent()
+            ? logs.with(ApiParameters.LOG_SINCE, HumanDurations.parse(duration.get()).toSeconds())
+            : logs;
     if (tail.isEmpty() && duration.isPresent()) {
       return withSince;
     }
-    return withSince.with("tail", validateTail(tail.orElse(DEFAULT_TAIL)));
+    return withSince.with(ApiParameters.LOG_TAIL, parseTail(tail.orElse(DEFAULT_TAIL)));
   }
 
-  private static String seconds(String duration) {
-    Duration parsed = HumanDurations.parse(duration);
-    return String.valueOf(parsed.toSeconds());
-  }
-
-  private static String validateTail(String text) {
+  private static long parseTail(String text) {
     if (!text.matches("[0-9]{1,6}")) {
       throw CliException.invalidInput(
           "invalid value for " + TAIL + ": \"" + text + "\": expected a number");
     }
-    return text;
+    return Long.parseLong(text);
   }
 }

@@ -12,7 +12,7 @@ import org.personalcontainers.core.json.JsonCodec;
 
 /** Prints container log lines, each prefixed with its service and node. */
 final class LogPrinter {
-  static final JsonCodec<StackLogs> CODEC = JsonCodec.large(StackLogs.class);
+  private static final JsonCodec<StackLogs> CODEC = JsonCodec.large(StackLogs.class);
 
   private final CliConsole console;
   private final OutputFormat format;

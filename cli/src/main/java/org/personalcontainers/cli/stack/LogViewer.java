@@ -9,32 +9,32 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.ParseResult;
 
 /** Shows or follows the container logs of a stack. */
 public final class LogViewer {
   /** A container that starts during a poll is included in the next one. */
-  private static final int WAIT_SECONDS = 5;
+  private static final long WAIT_SECONDS = 5;
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
   private final ApiClient client;
   private final CliConsole console;
   private final LogPrinter printer;
-  private final RequestTarget request;
+  private final ApiCall<NoBody, StackLogs> request;
 
-  private LogViewer(ApiClient client, ParseResult args, CliConsole console, RequestTarget request) {
+  private LogViewer(
+      ApiClient client, ParseResult args, CliConsole console, ApiCall<NoBody, StackLogs> request) {
     this.client = client;
     this.console = console;
     this.printer = new LogPrinter(console, OutputFormat.of(args));
     this.request = request;
-  }
-
-  static RequestTarget logsTarget(StackName stack) {
-    return RequestTarget.of("/v1/stacks/" + stack + "/logs");
   }
 
   /**
@@ -44,11 +44,13 @@ public final class LogViewer {
    */
   public static ExitCode show(
       StackName stack, String service, ParseResult args, CliConsole console) {
-    RequestTarget all = LogOptions.applyTo(logsTarget(stack), args);
-    RequestTarget request = service.isEmpty() ? all : all.with("service", service);
+    ApiCall<NoBody, StackLogs> all =
+        LogOptions.applyTo(ApiEndpoints.GET_STACK_LOGS.with(ApiParameters.STACK, stack), args);
+    ApiCall<NoBody, StackLogs> request =
+        service.isEmpty() ? all : all.with(ApiParameters.LOG_SERVICE, service);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       LogViewer viewer = new LogViewer(client, args, console, request);
-      String next = viewer.print(client.get(request, LogPrinter.CODEC));
+      String next = viewer.print(client.send(request));
       return LogOptions.isFollowing(args) ? viewer.follow(next) : ExitCode.SUCCESS;
     }
   }
@@ -69,8 +71,8 @@ public final class LogViewer {
     return ExitCode.SUCCESS;
   }
 
-  private RequestTarget after(String next) {
-    return request.with("after", next).with("wait", String.valueOf(WAIT_SECONDS));
+  private ApiCall<NoBody, StackLogs> after(String next) {
+    return request.with(ApiParameters.LOG_AFTER, next).with(ApiParameters.WAIT, WAIT_SECONDS);
   }
 
   /** No container has started yet, so there is no cursor to long-poll from. */
@@ -83,8 +85,8 @@ public final class LogViewer {
     }
   }
 
-  private StackLogs poll(RequestTarget target) {
+  private StackLogs poll(ApiCall<NoBody, StackLogs> call) {
     ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.JSON);
-    return new LongPoller<>(client, target.path(), LogPrinter.CODEC, progress, "").next(target);
+    return new LongPoller<>(client, call, progress, "").next(call);
   }
 }

@@ -4,16 +4,15 @@ import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.UnreachableRetry;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.DeployStackResult;
-import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.transport.http.RequestTarget;
 
 /** Rolls a stack back to its previous revision, and retries during a leader election. */
 record RollbackRequest(ApiClient client, CliConsole console, StackName name) {
-  private static final String STACKS = "/v1/stacks";
 
   /**
    * Sends the rollback. Throws if there is no previous revision. A revision that another user
@@ -22,11 +21,13 @@ record RollbackRequest(ApiClient client, CliConsole console, StackName name) {
    * @param content the revision to roll back from
    */
   DeployStackResult send(ContentHash content) {
-    RequestTarget endpoint =
-        RequestTarget.of(STACKS + "/" + name + "/rollback").with("from", content.value());
-    DeployStackResult previous = post(endpoint.with("dry", "yes"));
+    ApiCall<?, DeployStackResult> request =
+        ApiEndpoints.ROLLBACK_STACK
+            .with(ApiParameters.STACK, name)
+            .with(ApiParameters.FROM_CONTENT, content);
+    DeployStackResult previous = post(request.dryRun());
     try {
-      return post(endpoint);
+      return post(request);
     } catch (CliException rejected) {
       if (isDesired(previous.content())) {
         return previous;
@@ -35,9 +36,8 @@ record RollbackRequest(ApiClient client, CliConsole console, StackName name) {
     }
   }
 
-  private DeployStackResult post(RequestTarget endpoint) {
-    JsonCodec<DeployStackResult> codec = JsonCodec.of(DeployStackResult.class);
-    return UnreachableRetry.call(console, () -> client.send("POST", endpoint, codec));
+  private DeployStackResult post(ApiCall<?, DeployStackResult> request) {
+    return UnreachableRetry.call(console, () -> client.send(request));
   }
 
   /**
@@ -45,8 +45,10 @@ record RollbackRequest(ApiClient client, CliConsole console, StackName name) {
    * lost.
    */
   private boolean isDesired(ContentHash content) {
-    RequestTarget fromLeader = RequestTarget.of(STACKS).with("own", "yes");
-    return client.get(fromLeader, JsonCodec.of(StackList.class)).stacks().stream()
+    return client
+        .send(ApiEndpoints.LIST_STACKS.with(ApiParameters.LEADER_ONLY, true))
+        .stacks()
+        .stream()
         .filter(stack -> stack.name().equals(name))
         .flatMap(stack -> stack.source().stream())
         .anyMatch(source -> source.content().equals(content));

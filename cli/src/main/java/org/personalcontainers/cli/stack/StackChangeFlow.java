@@ -16,16 +16,19 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
-import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -74,19 +77,8 @@ public record StackChangeFlow(
         .addOption(EndpointResolver.option());
   }
 
-  /** Sends the API request that makes the change. */
-  interface ChangeSender {
-    DeployStackResult send(
-        ApiClient client, RequestTarget target, JsonCodec<DeployStackResult> codec);
-  }
-
-  RequestTarget target(String suffix) {
-    return RequestTarget.of("/v1/stacks/" + name + suffix);
-  }
-
-  ExitCode execute(RequestTarget target, ChangeSender sender) {
-    JsonCodec<DeployStackResult> codec = JsonCodec.of(DeployStackResult.class);
-    DeployStackResult preview = sender.send(client, target.with("dry", "yes"), codec);
+  ExitCode execute(ApiCall<?, DeployStackResult> request) {
+    DeployStackResult preview = client.send(request.dryRun());
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     printNotices(preview);
     if (preview.outcome() == Outcome.UNCHANGED) {
@@ -100,17 +92,17 @@ public record StackChangeFlow(
     }
     return switch (confirmRemovals(preview)) {
       case NO -> ExitCode.FAILURE;
-      case YES -> awaitResult(sendChange(target, sender));
+      case YES -> awaitResult(sendChange(request));
     };
   }
 
   /**
    * The request can be slow, and it continues on the cluster if the user interrupts the command.
    */
-  private DeployStackResult sendChange(RequestTarget target, ChangeSender sender) {
+  private DeployStackResult sendChange(ApiCall<?, DeployStackResult> request) {
     ProgressDisplay progress = new ProgressDisplay(console, format());
     try (InterruptNotice _ = new InterruptNotice(progress, StackProgressWatcher.resumeHint(name))) {
-      return sender.send(client, target, JsonCodec.of(DeployStackResult.class));
+      return client.send(request);
     }
   }
 
@@ -250,7 +242,7 @@ public record StackChangeFlow(
       Optional<ComposeFile> app = Optional.of(stack.file()).filter(_ -> compose.isApp());
       StackChangeFlow flow =
           new StackChangeFlow(client, args, console, name, goal, app, AppHealthCheck.DEFAULT);
-      ExitCode code = flow.execute(flow.target(""), deployRequest(stack));
+      ExitCode code = flow.execute(flow.deployRequest(stack));
       boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
       if (code == ExitCode.SUCCESS && flow.format() == OutputFormat.TABLE && !dryRun) {
         StackUrls.of(stack.file()).forEach(url -> console.out().print(url + "\n"));
@@ -259,9 +251,8 @@ public record StackChangeFlow(
     }
   }
 
-  static ChangeSender deployRequest(ValidatedStack stack) {
-    byte[] body = JsonCodec.of(DeployStackRequest.class).write(stack.toRequest());
-    return (manager, target, codec) -> manager.send("POST", target, body, codec);
+  ApiCall<?, DeployStackResult> deployRequest(ValidatedStack stack) {
+    return ApiEndpoints.DEPLOY_STACK.call(stack.toRequest()).with(ApiParameters.STACK, name);
   }
 
   /** Prints what deploying the compose file would change. */
@@ -275,14 +266,13 @@ public record StackChangeFlow(
       ValidatedStack stack =
           ValidatedStack.of(compose, values, fetchSource(client, name).settings());
       StackChangeFlow flow = new StackChangeFlow(client, args, console, name, Goal.RUNNING);
-      flow.printDiff(deployRequest(stack));
+      flow.printDiff(stack);
       return ExitCode.SUCCESS;
     }
   }
 
-  private void printDiff(ChangeSender sender) {
-    JsonCodec<DeployStackResult> codec = JsonCodec.of(DeployStackResult.class);
-    DeployStackResult preview = sender.send(client, target("").with("dry", "yes"), codec);
+  private void printDiff(ValidatedStack stack) {
+    DeployStackResult preview = client.send(deployRequest(stack).dryRun());
     printNotices(preview);
     if (format() == OutputFormat.TABLE) {
       console.out().print(preview.diff());
@@ -296,18 +286,19 @@ public record StackChangeFlow(
 
   /** Returns the last deployed source of the stack and its stored settings. */
   public static StackSource fetchSource(ApiClient client, StackName name) {
-    return client.get(
-        RequestTarget.of("/v1/stacks/" + name + "/source"), JsonCodec.of(StackSource.class));
+    return client.send(ApiEndpoints.GET_STACK_SOURCE.with(ApiParameters.STACK, name));
   }
 
   /** Runs a command whose first argument is the stack name. */
   public static ExitCode runNamed(
-      ParseResult args, CliConsole console, Goal goal, String method, String suffix) {
+      ParseResult args,
+      CliConsole console,
+      Goal goal,
+      ApiEndpoint<NoBody, DeployStackResult> endpoint) {
     StackName name = parseName(args.matchedPositionalValue(0, ""));
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       StackChangeFlow flow = new StackChangeFlow(client, args, console, name, goal);
-      return flow.execute(
-          flow.target(suffix), (manager, target, codec) -> manager.send(method, target, codec));
+      return flow.execute(endpoint.with(ApiParameters.STACK, name));
     }
   }
 

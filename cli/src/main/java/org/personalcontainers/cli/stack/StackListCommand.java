@@ -3,9 +3,10 @@ package org.personalcontainers.cli.stack;
 import java.util.List;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -31,13 +32,8 @@ final class StackListCommand implements ApiGetCommand<StackList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/stacks");
-  }
-
-  @Override
-  public JsonCodec<StackList> codec() {
-    return JsonCodec.of(StackList.class);
+  public ApiCall<NoBody, StackList> request(ParseResult args) {
+    return ApiEndpoints.LIST_STACKS.call();
   }
 
   @Override

@@ -10,12 +10,14 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.transport.http.RequestTarget;
 
 /** Shows the progress of one stack until it is running or has failed. The watch is read-only. */
 public final class StackProgressWatcher {
@@ -47,8 +49,7 @@ public final class StackProgressWatcher {
     this.name = name;
     this.monitorPeriod = monitorPeriod;
     this.poller =
-        new LongPoller<>(
-            client, "/v1/stacks", JsonCodec.of(StackList.class), progress, resumeHint(name));
+        new LongPoller<>(client, ApiEndpoints.LIST_STACKS.call(), progress, resumeHint(name));
   }
 
   static String resumeHint(StackName name) {
@@ -96,7 +97,7 @@ public final class StackProgressWatcher {
    */
   private boolean isConfirmed() {
     try {
-      return remaining(client.get(leaderTarget(), poller.codec())).isEmpty();
+      return remaining(client.send(leaderRequest())).isEmpty();
     } catch (CliException error) {
       if (error.code() != ExitCode.UNREACHABLE) {
         throw error;
@@ -107,8 +108,8 @@ public final class StackProgressWatcher {
     }
   }
 
-  private RequestTarget leaderTarget() {
-    return RequestTarget.of(poller.path()).with("own", "yes");
+  private static ApiCall<NoBody, StackList> leaderRequest() {
+    return ApiEndpoints.LIST_STACKS.with(ApiParameters.LEADER_ONLY, true);
   }
 
   private Optional<StackList.Stack> find(StackList stacks) {
@@ -150,7 +151,7 @@ public final class StackProgressWatcher {
   private StackList confirmWithLeader(StackList reported, ContentHash content) {
     return find(reported).filter(stack -> isDesired(stack, content)).isPresent()
         ? reported
-        : poller.next(leaderTarget());
+        : poller.next(leaderRequest());
   }
 
   private static boolean isDesired(StackList.Stack stack, ContentHash content) {

@@ -11,9 +11,9 @@ import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -44,7 +44,7 @@ final class StackPsCommand implements CliCommand {
   public ExitCode run(ParseResult args, CliConsole console) {
     JsonCodec<StackList> codec = JsonCodec.of(StackList.class);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      StackList all = client.get(RequestTarget.of("/v1/stacks"), codec);
+      StackList all = client.send(ApiEndpoints.LIST_STACKS);
       StackList selected = select(all, args.matchedPositionalValue(0, ""));
       new ResponseOutput<>(codec, selected, List.of(StackTables.services(selected.stacks())))
           .print(console.out(), OutputFormat.of(args));

@@ -5,6 +5,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -32,6 +33,7 @@ final class StackRemoveCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    return StackChangeFlow.runNamed(args, console, StackChangeFlow.Goal.STOPPED, "DELETE", "");
+    return StackChangeFlow.runNamed(
+        args, console, StackChangeFlow.Goal.STOPPED, ApiEndpoints.REMOVE_STACK);
   }
 }

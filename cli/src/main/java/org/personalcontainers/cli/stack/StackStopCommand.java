@@ -5,6 +5,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -34,6 +35,7 @@ final class StackStopCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    return StackChangeFlow.runNamed(args, console, StackChangeFlow.Goal.STOPPED, "POST", "/stop");
+    return StackChangeFlow.runNamed(
+        args, console, StackChangeFlow.Goal.STOPPED, ApiEndpoints.STOP_STACK);
   }
 }

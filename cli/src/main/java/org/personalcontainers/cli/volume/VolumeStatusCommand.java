@@ -5,9 +5,10 @@ import java.util.List;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.VolumeList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -33,13 +34,8 @@ final class VolumeStatusCommand implements ApiGetCommand<VolumeList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/volumes");
-  }
-
-  @Override
-  public JsonCodec<VolumeList> codec() {
-    return JsonCodec.of(VolumeList.class);
+  public ApiCall<NoBody, VolumeList> request(ParseResult args) {
+    return ApiEndpoints.LIST_VOLUMES.call();
   }
 
   @Override

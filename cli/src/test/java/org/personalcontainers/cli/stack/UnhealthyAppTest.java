@@ -126,7 +126,7 @@ final class UnhealthyAppTest {
               StackChangeFlow.Goal.HEALTHY,
               Optional.of(app.file()),
               healthCheck);
-      return flow.execute(flow.target(""), StackChangeFlow.deployRequest(app));
+      return flow.execute(flow.deployRequest(app));
     }
   }
 

@@ -65,6 +65,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.server",
               Set.of(
+                  "manager.user",
                   "manager.events",
                   "manager.api",
                   "manager.certificates",

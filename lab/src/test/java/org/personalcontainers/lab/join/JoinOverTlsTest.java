@@ -106,7 +106,7 @@ class JoinOverTlsTest {
 
   private static Optional<BootstrapMessages.Preview> dryRun(JoinTestCluster testCluster) {
     try {
-      ClientResponse response = bootstrap(testCluster, "?dry=yes");
+      ClientResponse response = bootstrap(testCluster, "/plan");
       return response.status() == 200
           ? Optional.of(DRY_RUN_RESULT.read(response.body()))
           : Optional.empty();
@@ -136,9 +136,9 @@ class JoinOverTlsTest {
         "cluster: home\nnodes:\n  pi1: {address: 192.168.1.11}\n  pi2: {address: 192.168.1.12}\n";
     try (JoinTestCluster testCluster = new JoinTestCluster(directory)) {
       testCluster.startAgent("pi1", 11);
-      assertEquals(503, bootstrap(testCluster, "?dry=yes", Optional.of(yaml)).status());
+      assertEquals(503, bootstrap(testCluster, "/plan", Optional.of(yaml)).status());
       String other = yaml.replace("home", "work");
-      assertEquals(409, bootstrap(testCluster, "?dry=yes", Optional.of(other)).status());
+      assertEquals(409, bootstrap(testCluster, "/plan", Optional.of(other)).status());
     }
   }
 

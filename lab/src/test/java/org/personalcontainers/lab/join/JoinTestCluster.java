@@ -23,20 +23,25 @@ import java.util.stream.Stream;
 import org.personalcontainers.agent.join.JoinCoordinator;
 import org.personalcontainers.agent.join.LocalJoinEndpoints;
 import org.personalcontainers.agent.join.MembershipState;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.join.BootstrapEndpoints;
+import org.personalcontainers.manager.api.ApiRouter;
+import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.join.Bootstrapper;
 import org.personalcontainers.manager.join.JoinKeyRepository;
+import org.personalcontainers.manager.join.JoinRequestEndpoints;
 import org.personalcontainers.manager.join.LocalAgentSocketClient;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.reconciler.Stopwatch;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -79,13 +84,17 @@ final class JoinTestCluster implements AutoCloseable {
             new Random(3),
             Stopwatch.NOOP,
             StateChangeRequest.Proposal.Accepted::new);
-    BootstrapEndpoints endpoints =
+    ApiRouter bootstrap =
         new BootstrapEndpoints(
-            bootstrapper,
-            admission,
-            input -> new PlanResponse(input.spec().cluster(), 1, List.of(), List.of()));
-    SortedMap<String, RequestHandler> handlers = new TreeMap<>(endpoints.operatorHandlers());
-    handlers.putAll(endpoints.agentHandlers());
+                bootstrapper,
+                input -> new PlanResponse(input.spec().cluster(), 1, List.of(), List.of()))
+            .router();
+    Caller root = new Caller("root", UserRole.ADMIN, "local");
+    SortedMap<String, RequestHandler> handlers =
+        new JoinRequestEndpoints(admission).agentHandlers();
+    for (var endpoint : List.of(ApiEndpoints.PLAN_BOOTSTRAP, ApiEndpoints.BOOTSTRAP)) {
+      handlers.put(endpoint.toString(), request -> bootstrap.handle(request, root));
+    }
     listen("manager", handlers);
     this.manager = BoundedHttpClient.unix(socket("manager"));
   }

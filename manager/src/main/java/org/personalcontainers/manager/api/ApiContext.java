@@ -4,6 +4,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
@@ -36,7 +37,7 @@ record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog)
   }
 
   static RunMode runMode(ApiRequest apiRequest) {
-    return apiRequest.query("dry").isPresent() ? RunMode.DRY_RUN : RunMode.APPLY;
+    return apiRequest.isSet(ApiParameters.DRY_RUN) ? RunMode.DRY_RUN : RunMode.APPLY;
   }
 
   ClusterState state() {

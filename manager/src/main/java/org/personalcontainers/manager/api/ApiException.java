@@ -5,12 +5,16 @@ import java.util.Optional;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UnknownOutcomeHint;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.transport.http.ServerResponse;
 
 /** A failed request, with the HTTP status and the error body of the response. */
 public final class ApiException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
+
+  private static final JsonCodec<ApiError> CODEC = JsonCodec.of(ApiError.class);
 
   private final transient ApiError error;
 
@@ -102,6 +106,10 @@ public final class ApiException extends RuntimeException {
 
   public int status() {
     return error.code().status();
+  }
+
+  public ServerResponse toResponse() {
+    return ServerResponse.json(status(), CODEC.write(error));
   }
 
   public ApiError error() {

@@ -2,47 +2,33 @@ package org.personalcontainers.manager.api;
 
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 
-/** An HTTP request with its path parameters. */
-public record ApiRequest(ServerRequest request, Map<String, String> pathParameters, Caller caller) {
+/**
+ * An authenticated HTTP request.
+ *
+ * @param parameters the parsed path and query parameters
+ */
+public record ApiRequest(
+    ServerRequest request, Map<ApiParameter<?>, Object> parameters, Caller caller) {
   /** Returns the client's name as it is recorded in the history. */
   public String actor() {
     return caller.name();
   }
 
   /** Returns the value of a path parameter. */
-  String pathParameter(String name) {
-    return Optional.ofNullable(pathParameters.get(name)).orElseThrow();
+  public <T> T path(ApiParameter<T> parameter) {
+    return query(parameter).orElseThrow();
   }
 
-  Optional<String> query(String key) {
-    return Optional.ofNullable(request.query().get(key));
+  public <T> Optional<T> query(ApiParameter<T> parameter) {
+    return Optional.ofNullable(parameters.get(parameter)).map(parameter.type()::cast);
   }
 
-  long number(String key, long defaultValue) {
-    return query(key).map(text -> number(key + "=", text)).orElse(defaultValue);
-  }
-
-  static long number(String label, String text) {
-    try {
-      return Long.parseLong(text);
-    } catch (NumberFormatException e) {
-      throw ApiException.badRequest(
-          "invalid number in \"" + label + text + "\"", "use digits only");
-    }
-  }
-
-  <T> T body(JsonCodec<T> codec) {
-    try {
-      return codec.read(request.body());
-    } catch (DecodeException e) {
-      throw ApiException.badRequest(
-          "invalid request body: " + e.getMessage(),
-          "check that pcctl and the manager have the same version; see docs/reference/api.md");
-    }
+  /** Returns whether a query parameter is present and true. */
+  public boolean isSet(ApiParameter<Boolean> parameter) {
+    return query(parameter).orElse(false);
   }
 }

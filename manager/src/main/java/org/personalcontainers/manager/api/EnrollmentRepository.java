@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.json.JsonCodec;
@@ -157,7 +159,7 @@ public final class EnrollmentRepository {
   }
 
   private void consumeOnLeader(NodeName leader, String id, UserName actor) {
-    String path = EnrollmentEndpoints.ENROLLMENTS + "/" + id;
+    String path = ApiEndpoints.CONSUME_ENROLLMENT.with(ApiParameters.ENROLLMENT, id).path();
     ServerRequest request =
         new ServerRequest("DELETE", path, new TreeMap<>(), new byte[0], new RemotePeer.Anonymous());
     try {
@@ -171,7 +173,7 @@ public final class EnrollmentRepository {
     } catch (IOException e) {
       throw ApiException.unknownOutcome(
           "the request to the leader " + leader + " was interrupted: " + e.getMessage(),
-          EnrollmentEndpoints.USERS);
+          ApiEndpoints.REDEEM_ENROLLMENT.path());
     }
   }
 

@@ -1,48 +1,36 @@
 package org.personalcontainers.manager.api;
 
 import java.util.List;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.JoinKeyList;
-import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.spec.JoinKeyId;
-import org.personalcontainers.transport.http.ServerResponse;
 
 /** Endpoints for the join keys used in join.yml. */
 record JoinKeyEndpoints(ApiContext context, JoinKeyService joinKeys) {
-  private static final JsonCodec<JoinKeyList> KEYS = JsonCodec.of(JoinKeyList.class);
-  private static final JsonCodec<JoinKeyList.CreateRequest> REQUEST =
-      JsonCodec.of(JoinKeyList.CreateRequest.class);
-  private static final JsonCodec<JoinKeyList.Created> CREATED =
-      JsonCodec.of(JoinKeyList.Created.class);
 
-  List<Endpoint> all() {
+  List<ApiRoute> all() {
     return List.of(
-        Endpoint.get(
-            "/v1/keys", JoinKeyList.class, "List join keys, without their secrets", this::keys),
-        Endpoint.post(
-            "/v1/keys",
-            JoinKeyList.CreateRequest.class,
-            JoinKeyList.Created.class,
-            "Create a join key; the secret is returned only once",
-            this::create),
-        Endpoint.delete(
-            "/v1/keys/{key}",
-            "Revoke a join key; nodes that have already joined are not affected",
-            this::revoke));
+        ApiRoute.of(ApiEndpoints.LIST_JOIN_KEYS, this::keys),
+        ApiRoute.of(ApiEndpoints.CREATE_JOIN_KEY, this::create),
+        ApiRoute.of(ApiEndpoints.REVOKE_JOIN_KEY, this::revoke));
   }
 
-  private ServerResponse keys(ApiRequest apiRequest) {
+  private JoinKeyList keys(ApiRequest apiRequest) {
     context.state();
-    return ApiResponses.of(KEYS, joinKeys.list());
+    return joinKeys.list();
   }
 
-  private ServerResponse create(ApiRequest apiRequest) throws InterruptedException {
+  private JoinKeyList.Created create(ApiRequest apiRequest, JoinKeyList.CreateRequest request)
+      throws InterruptedException {
     context.state();
-    return switch (joinKeys.create(apiRequest.body(REQUEST), apiRequest.actor())) {
+    return switch (joinKeys.create(request, apiRequest.actor())) {
       case JoinKeyService.CreateResult.Created(JoinKeyList.Created key) -> {
         recordEvent(apiRequest, EventType.JOIN_KEY_CREATED, key.info().id(), "created");
-        yield ApiResponses.of(CREATED, key);
+        yield key;
       }
       case JoinKeyService.CreateResult.LimitReached(int limit) ->
           throw ApiException.conflict(
@@ -53,13 +41,13 @@ record JoinKeyEndpoints(ApiContext context, JoinKeyService joinKeys) {
     };
   }
 
-  private ServerResponse revoke(ApiRequest apiRequest) throws InterruptedException {
+  private NoBody revoke(ApiRequest apiRequest) throws InterruptedException {
     context.state();
-    JoinKeyId key = id(apiRequest.pathParameter("key"));
+    JoinKeyId key = apiRequest.path(ApiParameters.JOIN_KEY);
     return switch (joinKeys.revoke(key, apiRequest.actor())) {
       case JoinKeyService.RevokeResult.Done done -> {
         recordEvent(apiRequest, EventType.JOIN_KEY_REVOKED, key, "revoked");
-        yield ServerResponse.noContent();
+        yield NoBody.INSTANCE;
       }
       case JoinKeyService.RevokeResult.NoSuchKey none ->
           throw ApiException.notFound(
@@ -72,14 +60,5 @@ record JoinKeyEndpoints(ApiContext context, JoinKeyService joinKeys) {
   private void recordEvent(ApiRequest apiRequest, EventType type, JoinKeyId key, String verb) {
     context.recordEvent(
         apiRequest, type, EventSubject.Kind.JOIN_KEY.named(key), verb + " join key " + key);
-  }
-
-  private static JoinKeyId id(String text) {
-    try {
-      return new JoinKeyId(text);
-    } catch (IllegalArgumentException invalid) {
-      throw ApiException.badRequest(
-          String.valueOf(invalid.getMessage()), "to list join keys, run: pcctl cluster key ls");
-    }
   }
 }

@@ -9,6 +9,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -107,12 +109,17 @@ public final class LeaderForwarder implements RequestHandler {
     return true;
   }
 
-  /**
-   * A follower that is not connected to the leader cannot deliver its pending events, so only the
-   * follower can list them.
-   */
+  /** A request for an unknown endpoint is rejected locally. */
   private static boolean isServedLocally(ServerRequest request, boolean connected) {
-    return !connected && request.path().equals(StatusEndpoints.EVENTS_PATH);
+    ApiEndpoint.Routing routing =
+        ApiEndpoints.find(request.method(), request.path())
+            .map(ApiEndpoint::routing)
+            .orElse(ApiEndpoint.Routing.LOCAL);
+    return switch (routing) {
+      case LEADER -> false;
+      case LEADER_IF_CONNECTED -> !connected;
+      case LOCAL, SOCKET -> true;
+    };
   }
 
   /** Returns the user to forward for. Requests from other managers are not forwarded again. */
@@ -153,10 +160,11 @@ public final class LeaderForwarder implements RequestHandler {
   private static ServerResponse forwardingFailed(
       NodeName leader, ServerRequest request, String reason) {
     String message = "the request to the leader " + leader + " was interrupted: " + reason;
-    return ApiResponses.of(
+    ApiException error =
         request.method().equals("GET")
             ? ApiException.unavailable(message, "try again")
-            : ApiException.unknownOutcome(message, request.path()));
+            : ApiException.unknownOutcome(message, request.path());
+    return error.toResponse();
   }
 
   private ServerResponse forwardOverGroup(NodeName leader, ServerRequest request, String actor)

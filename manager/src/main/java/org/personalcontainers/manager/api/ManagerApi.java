@@ -1,13 +1,19 @@
 package org.personalcontainers.manager.api;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.events.EventLog;
@@ -19,7 +25,7 @@ import org.personalcontainers.transport.identity.RemotePeer;
 
 /** The manager's HTTP API, served on both the Unix socket and HTTPS. */
 public final class ManagerApi implements RequestHandler {
-  private final List<Endpoint> endpoints;
+  private final ApiRouter router;
 
   /** The services that the endpoints use. */
   public record Dependencies(
@@ -34,73 +40,61 @@ public final class ManagerApi implements RequestHandler {
       InstantSource clock) {}
 
   public ManagerApi(Dependencies dependencies) {
-    this.endpoints = endpoints(dependencies);
+    this.router = new ApiRouter(routes(dependencies));
   }
 
-  private static List<Endpoint> endpoints(Dependencies dependencies) {
+  private static List<ApiRoute> routes(Dependencies dependencies) {
     ApiContext context =
         new ApiContext(dependencies.cluster(), dependencies.clock(), dependencies.eventLog());
     EnrollmentRepository enrollments =
         new EnrollmentRepository(dependencies.cluster(), dependencies.clock());
-    List<Endpoint> endpoints = new ArrayList<>();
-    endpoints.addAll(
-        new StatusEndpoints(context, dependencies.tracer(), dependencies.self()).all());
-    endpoints.addAll(new SpecEndpoints(context).all());
-    endpoints.addAll(
-        new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
-    endpoints.addAll(new StackEndpoints(context).all());
-    endpoints.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
-    endpoints.addAll(new CertificateEndpoints(context).all());
-    endpoints.addAll(new SecretEndpoints(context).all());
-    endpoints.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
-    endpoints.addAll(new EnrollmentEndpoints(context, enrollments, dependencies.issuer()).all());
-    return List.copyOf(endpoints);
+    List<ApiRoute> routes = new ArrayList<>();
+    routes.add(new ApiRoute(ApiEndpoints.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
+    routes.addAll(new StatusEndpoints(context, dependencies.tracer(), dependencies.self()).all());
+    routes.addAll(new SpecEndpoints(context).all());
+    routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
+    routes.addAll(new StackEndpoints(context).all());
+    routes.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
+    routes.addAll(new CertificateEndpoints(context).all());
+    routes.addAll(new SecretEndpoints(context).all());
+    routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
+    routes.addAll(new EnrollmentEndpoints(context, enrollments, dependencies.issuer()).all());
+    return List.copyOf(routes);
   }
 
-  List<Endpoint> endpoints() {
-    return endpoints;
+  private static byte[] openApi() {
+    try (InputStream in = ManagerApi.class.getResourceAsStream("openapi.json")) {
+      return Objects.requireNonNull(in, "openapi.json is not packaged").readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  ApiRouter router() {
+    return router;
   }
 
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     try {
-      return dispatch(request, authenticate(request));
+      return handleAs(withoutForwardedUser(request), authenticate(request));
     } catch (ApiException e) {
-      return ApiResponses.of(e);
+      return e.toResponse();
     }
   }
 
   /** Handles a request for a user whom another manager has already authenticated. */
   public ServerResponse handleAs(ServerRequest request, String actor) throws InterruptedException {
-    try {
-      return dispatch(request, actor);
-    } catch (ApiException e) {
-      return ApiResponses.of(e);
-    }
-  }
-
-  private ServerResponse dispatch(ServerRequest request, String actor) throws InterruptedException {
     String origin = request.origin().map(InetAddress::getHostAddress).orElse("local");
-    Caller caller = new Caller(actor, UserRole.ADMIN, origin);
-    for (Endpoint endpoint : endpoints) {
-      Optional<Map<String, String>> pathParameters = endpoint.match(request.path());
-      if (pathParameters.isPresent() && endpoint.method().equals(request.method())) {
-        return dispatch(endpoint, new ApiRequest(request, pathParameters.get(), caller));
-      }
-    }
-    throw ApiException.notFound(
-        "unknown endpoint " + request.method() + " " + request.path(),
-        "check that pcctl and the manager have the same version; see docs/reference/api.md");
+    return router.handle(request, new Caller(actor, UserRole.ADMIN, origin));
   }
 
-  private static ServerResponse dispatch(Endpoint endpoint, ApiRequest apiRequest)
-      throws InterruptedException {
-    try {
-      return endpoint.handler().handle(apiRequest);
-    } catch (UnknownOutcomeException e) {
-      throw ApiException.unknownOutcome(
-          String.valueOf(e.getMessage()), apiRequest.request().path());
-    }
+  private static ServerRequest withoutForwardedUser(ServerRequest request) {
+    SortedMap<String, String> query = new TreeMap<>(request.query());
+    return query.remove("for") == null
+        ? request
+        : new ServerRequest(
+            request.method(), request.path(), query, request.body(), request.peer());
   }
 
   /**
@@ -132,7 +126,9 @@ public final class ManagerApi implements RequestHandler {
   }
 
   private static String authorizeUnauthenticated(ServerRequest request) {
-    if (request.path().equals(EnrollmentEndpoints.USERS)) {
+    if (ApiEndpoints.find(request.method(), request.path())
+        .filter(endpoint -> endpoint.role().isEmpty())
+        .isPresent()) {
       return "anonymous";
     }
     throw ApiException.forbidden(

@@ -6,15 +6,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeDetails;
 import org.personalcontainers.core.api.NodeLabelChange;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.api.PlanResponse;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -25,73 +27,29 @@ import org.personalcontainers.manager.history.NodeYamlEditor;
 import org.personalcontainers.manager.join.AdmissionRevocation;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
-import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Node endpoints. Each change edits only that node's lines in cluster.yml. */
 record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
-  private static final JsonCodec<NodeList> NODE_LIST = JsonCodec.of(NodeList.class);
-  private static final JsonCodec<NodeDetails> NODE_DETAILS = JsonCodec.of(NodeDetails.class);
-  private static final JsonCodec<NodeLabelChange> LABELS = JsonCodec.of(NodeLabelChange.class);
-  private static final JsonCodec<ApplySpecResult> SPEC_CHANGE = JsonCodec.of(ApplySpecResult.class);
 
-  List<Endpoint> all() {
+  List<ApiRoute> all() {
     return List.of(
-        Endpoint.get(
-            "/v1/nodes", NodeList.class, "List nodes and pending join requests", this::nodes),
-        Endpoint.get(
-            "/v1/nodes/{node}", NodeDetails.class, "Get the details of a node", this::node),
-        new Endpoint(
-            "POST",
-            "/v1/nodes/{node}/admit",
-            Optional.empty(),
-            Optional.empty(),
-            "Admit a pending node, regardless of the state of its join key; with `?fingerprint=F`,"
-                + " 409 if the node has a different key",
-            this::admit),
-        new Endpoint(
-            "POST",
-            "/v1/nodes/{node}/replace",
-            Optional.empty(),
-            Optional.empty(),
-            "Replace a member with the pending node of the same name; accepts `?fingerprint=F`; 409"
-                + " while the member is reachable",
-            this::replace),
-        Endpoint.post(
-            "/v1/nodes/{node}/label",
-            NodeLabelChange.class,
-            ApplySpecResult.class,
-            "Set and remove node labels; supports `?dry=yes`",
-            this::label),
-        Endpoint.post(
-            "/v1/nodes/{node}/drain",
-            ApplySpecResult.class,
-            "Drain a node; the plan lists services that cannot run elsewhere; supports `?dry=yes`;"
-                + " 409 if no other node is known to be active",
-            this::drain),
-        Endpoint.post(
-            "/v1/nodes/{node}/activate",
-            ApplySpecResult.class,
-            "Allow tasks to run on a node again; supports `?dry=yes`",
-            this::activate),
-        new Endpoint(
-            "DELETE",
-            "/v1/nodes/{node}",
-            Optional.empty(),
-            Optional.of(ApplySpecResult.class),
-            "Remove a node from the cluster; the plan lists data that exists only on this node;"
-                + " supports `?dry=yes`; 409 if removal is not safe now, 422 if cluster.yml needs"
-                + " the node",
-            this::remove));
+        ApiRoute.of(ApiEndpoints.LIST_NODES, this::nodes),
+        ApiRoute.of(ApiEndpoints.GET_NODE, this::node),
+        ApiRoute.of(ApiEndpoints.ADMIT_NODE, this::admit),
+        ApiRoute.of(ApiEndpoints.REPLACE_NODE, this::replace),
+        ApiRoute.of(ApiEndpoints.LABEL_NODE, this::label),
+        ApiRoute.of(ApiEndpoints.DRAIN_NODE, this::drain),
+        ApiRoute.of(ApiEndpoints.ACTIVATE_NODE, this::activate),
+        ApiRoute.of(ApiEndpoints.REMOVE_NODE, this::remove));
   }
 
-  private ServerResponse nodes(ApiRequest apiRequest) {
-    return ApiResponses.of(
-        NODE_LIST, new NodeList(NodeView.all(context.snapshot()), admissions.pending()));
+  private NodeList nodes(ApiRequest apiRequest) {
+    return new NodeList(NodeView.all(context.snapshot()), admissions.pending());
   }
 
-  private ServerResponse node(ApiRequest apiRequest) {
-    NodeName name = name(apiRequest);
+  private NodeDetails node(ApiRequest apiRequest) {
+    NodeName name = apiRequest.path(ApiParameters.NODE);
     ClusterSnapshot snapshot = context.snapshot();
     NodeView view = new NodeView(snapshot.input());
     ClusterStatus.Node found =
@@ -103,16 +61,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
         PlanView.waits(snapshot.plan()).stream()
             .filter(wait -> wait.node().equals(Optional.of(name)))
             .toList();
-    return ApiResponses.of(NODE_DETAILS, new NodeDetails(found, view.facts(name), waiting));
-  }
-
-  private static NodeName name(ApiRequest apiRequest) {
-    try {
-      return new NodeName(apiRequest.pathParameter("node"));
-    } catch (IllegalArgumentException invalid) {
-      throw ApiException.badRequest(
-          String.valueOf(invalid.getMessage()), "to list nodes, run: pcctl node ls");
-    }
+    return new NodeDetails(found, view.facts(name), waiting);
   }
 
   private ApiException notFound(NodeName name) {
@@ -129,9 +78,9 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
                 + "; for details, run: pcctl node ls");
   }
 
-  private ServerResponse admit(ApiRequest apiRequest) throws InterruptedException {
+  private NoBody admit(ApiRequest apiRequest) throws InterruptedException {
     context.state();
-    NodeName name = name(apiRequest);
+    NodeName name = apiRequest.path(ApiParameters.NODE);
     return respond(
         apiRequest,
         name,
@@ -145,17 +94,12 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
    * by now.
    */
   private static Optional<KeyFingerprint> expectedKey(ApiRequest apiRequest) {
-    try {
-      return apiRequest.query("fingerprint").map(KeyFingerprint::new);
-    } catch (IllegalArgumentException invalid) {
-      throw ApiException.badRequest(
-          String.valueOf(invalid.getMessage()), "to list nodes, run: pcctl node ls");
-    }
+    return apiRequest.query(ApiParameters.FINGERPRINT);
   }
 
   /** A reachable member cannot be replaced, because two machines would share one name. */
-  private ServerResponse replace(ApiRequest apiRequest) throws InterruptedException {
-    NodeName name = requireNode(context.state(), name(apiRequest)).name();
+  private NoBody replace(ApiRequest apiRequest) throws InterruptedException {
+    NodeName name = requireNode(context.state(), apiRequest.path(ApiParameters.NODE)).name();
     if (context.lastPass().input().status(name).isPresent()) {
       throw ApiException.conflict(
           "cannot replace node " + name + ": it is still reachable",
@@ -170,7 +114,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
         admissions.replace(name, expectedKey(apiRequest), apiRequest.actor()));
   }
 
-  private ServerResponse respond(
+  private NoBody respond(
       ApiRequest apiRequest,
       NodeName name,
       EventType type,
@@ -179,7 +123,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     return switch (result) {
       case Admissions.Result.Admitted admitted -> {
         context.recordEvent(apiRequest, type, EventSubject.node(name), action);
-        yield ServerResponse.noContent();
+        yield NoBody.INSTANCE;
       }
       case Admissions.Result.NoJoinRequest none ->
           throw ApiException.notFound(
@@ -191,16 +135,14 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     };
   }
 
-  private ServerResponse label(ApiRequest apiRequest) throws InterruptedException {
-    NodeLabelChange labels = apiRequest.body(LABELS);
-    ApplySpecResult specChange =
-        change(
-            apiRequest,
-            "label " + apiRequest.pathParameter("node"),
-            node ->
-                new NodeSpec(
-                    node.name(), node.address(), applyLabels(node, labels), node.availability()));
-    return ApiResponses.of(SPEC_CHANGE, specChange);
+  private ApplySpecResult label(ApiRequest apiRequest, NodeLabelChange labels)
+      throws InterruptedException {
+    return change(
+        apiRequest,
+        "label " + apiRequest.path(ApiParameters.NODE),
+        node ->
+            new NodeSpec(
+                node.name(), node.address(), applyLabels(node, labels), node.availability()));
   }
 
   private static SortedMap<LabelName, String> applyLabels(NodeSpec node, NodeLabelChange labels) {
@@ -210,8 +152,8 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     return all;
   }
 
-  private ServerResponse drain(ApiRequest apiRequest) throws InterruptedException {
-    NodeSpec node = requireNode(context.state(), name(apiRequest));
+  private ApplySpecResult drain(ApiRequest apiRequest) throws InterruptedException {
+    NodeSpec node = requireNode(context.state(), apiRequest.path(ApiParameters.NODE));
     List<PlanResponse.Wait> warnings =
         node.availability() == Availability.DRAIN
             ? List.of()
@@ -219,29 +161,27 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     return withWarnings(warnings, setAvailability(apiRequest, "drain", Availability.DRAIN));
   }
 
-  private ServerResponse activate(ApiRequest apiRequest) throws InterruptedException {
-    return ApiResponses.of(
-        SPEC_CHANGE, setAvailability(apiRequest, "activate", Availability.ACTIVE));
+  private ApplySpecResult activate(ApiRequest apiRequest) throws InterruptedException {
+    return setAvailability(apiRequest, "activate", Availability.ACTIVE);
   }
 
   private ApplySpecResult setAvailability(
       ApiRequest apiRequest, String action, Availability desired) throws InterruptedException {
     return change(
         apiRequest,
-        action + " " + apiRequest.pathParameter("node"),
+        action + " " + apiRequest.path(ApiParameters.NODE),
         node -> new NodeSpec(node.name(), node.address(), node.labels(), desired));
   }
 
   /** Adds the warnings to the plan, which the user reads before confirming. */
-  private static ServerResponse withWarnings(
+  private static ApplySpecResult withWarnings(
       List<PlanResponse.Wait> warnings, ApplySpecResult specChange) {
     PlanResponse plan = specChange.plan();
     List<PlanResponse.Wait> waiting = new ArrayList<>(warnings);
     waiting.addAll(plan.waiting());
     PlanResponse full = new PlanResponse(plan.cluster(), plan.revision(), plan.steps(), waiting);
-    return ApiResponses.of(
-        SPEC_CHANGE,
-        new ApplySpecResult(specChange.outcome(), specChange.revision(), specChange.diff(), full));
+    return new ApplySpecResult(
+        specChange.outcome(), specChange.revision(), specChange.diff(), full);
   }
 
   /**
@@ -274,15 +214,15 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
       ApiRequest apiRequest, String reason, UnaryOperator<NodeSpec> change)
       throws InterruptedException {
     ClusterState state = context.state();
-    NodeSpec node = requireNode(state, name(apiRequest));
+    NodeSpec node = requireNode(state, apiRequest.path(ApiParameters.NODE));
     TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(state.spec().nodes());
     nodes.put(node.name(), change.apply(node));
     return applySpec(apiRequest, state, state.spec().withNodes(nodes), reason, Optional.empty());
   }
 
-  private ServerResponse remove(ApiRequest apiRequest) throws InterruptedException {
+  private ApplySpecResult remove(ApiRequest apiRequest) throws InterruptedException {
     ClusterState state = context.state();
-    NodeName name = name(apiRequest);
+    NodeName name = apiRequest.path(ApiParameters.NODE);
     NodeRemovalCheck removal = new NodeRemovalCheck(context, name);
     if (!removal.exists()) {
       throw notFound(name);
@@ -305,10 +245,11 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     String yaml =
         desired.equals(state.spec())
             ? before
-            : NodeYamlEditor.edit(before, desired, name(apiRequest));
+            : NodeYamlEditor.edit(before, desired, apiRequest.path(ApiParameters.NODE));
     ApiContext.SpecUpdate update =
         new ApiContext.SpecUpdate(state.ledger().revision(), yaml, reason, removed);
     EventType type = removed.isPresent() ? EventType.NODE_REMOVED : EventType.NODE_UPDATED;
-    return context.applySpec(update, apiRequest, type, EventSubject.node(name(apiRequest)));
+    return context.applySpec(
+        update, apiRequest, type, EventSubject.node(apiRequest.path(ApiParameters.NODE)));
   }
 }

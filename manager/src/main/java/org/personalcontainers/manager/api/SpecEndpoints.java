@@ -2,6 +2,8 @@ package org.personalcontainers.manager.api;
 
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
@@ -9,95 +11,42 @@ import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.transport.http.ServerResponse;
 
 /** Endpoints for the spec, its history, and plan previews. */
 record SpecEndpoints(ApiContext context) {
-  private static final JsonCodec<SpecRevision> SPEC = JsonCodec.of(SpecRevision.class);
-  private static final JsonCodec<ApplySpecResult> SPEC_CHANGE = JsonCodec.of(ApplySpecResult.class);
-  private static final JsonCodec<PlanResponse> PLAN_RESPONSE = JsonCodec.of(PlanResponse.class);
-  private static final JsonCodec<PlanResponse.Request> PLAN_REQUEST =
-      JsonCodec.of(PlanResponse.Request.class);
-  private static final JsonCodec<RevisionList> HISTORY = JsonCodec.of(RevisionList.class);
-  private static final JsonCodec<RevisionList.Revision> REVISION =
-      JsonCodec.of(RevisionList.Revision.class);
-  private static final JsonCodec<RecoveryResult> RECOVERY = JsonCodec.of(RecoveryResult.class);
-  private static final JsonCodec<RevisionList.RollbackTarget> ROLLBACK =
-      JsonCodec.of(RevisionList.RollbackTarget.class);
 
-  List<Endpoint> all() {
+  List<ApiRoute> all() {
     return List.of(
-        Endpoint.get(
-            "/v1/spec",
-            SpecRevision.class,
-            "Get cluster.yml as it was written, including comments",
-            this::spec),
-        new Endpoint(
-            "PUT",
-            "/v1/spec",
-            java.util.Optional.of(SpecRevision.class),
-            java.util.Optional.of(ApplySpecResult.class),
-            "Apply cluster.yml; `revision` is the revision that the change is based on; an"
-                + " unchanged text writes nothing; supports `?dry=yes`; 409 with a diff if the spec"
-                + " has changed since; 422 if it is invalid. `?unseen=yes` means that the client"
-                + " has not read that revision; the text of an older revision then gives 409",
-            this::apply),
-        Endpoint.post(
-            "/v1/plan",
-            PlanResponse.Request.class,
-            PlanResponse.class,
-            "Preview all steps for the current or a given cluster.yml, without changing anything",
-            this::plan),
-        Endpoint.get(
-            "/v1/history",
-            RevisionList.class,
-            "List the last 100 revisions, newest first",
-            this::history),
-        Endpoint.get(
-            "/v1/history/{revision}",
-            RevisionList.Revision.class,
-            "Get one revision in full",
-            this::revision),
-        Endpoint.post(
-            "/v1/rollback",
-            RevisionList.RollbackTarget.class,
-            ApplySpecResult.class,
-            "Apply an older revision as a new one; supports `?dry=yes`",
-            this::rollback),
-        new Endpoint(
-            "POST",
-            "/v1/recovery",
-            java.util.Optional.empty(),
-            java.util.Optional.of(RecoveryResult.class),
-            "Resume a manager whose data is older than the state that the nodes have seen; supports"
-                + " `?dry=yes`; 409 if there is nothing to recover",
-            this::recover));
+        ApiRoute.of(ApiEndpoints.GET_SPEC, this::spec),
+        ApiRoute.of(ApiEndpoints.APPLY_SPEC, this::apply),
+        ApiRoute.of(ApiEndpoints.PLAN_SPEC, this::plan),
+        ApiRoute.of(ApiEndpoints.LIST_REVISIONS, this::history),
+        ApiRoute.of(ApiEndpoints.GET_REVISION, this::getRevision),
+        ApiRoute.of(ApiEndpoints.ROLLBACK_SPEC, this::rollback),
+        ApiRoute.of(ApiEndpoints.RECOVER, this::recover));
   }
 
-  private ServerResponse recover(ApiRequest apiRequest) {
-    return ApiResponses.of(RECOVERY, context.recover(apiRequest));
+  private RecoveryResult recover(ApiRequest apiRequest) {
+    return context.recover(apiRequest);
   }
 
-  private ServerResponse spec(ApiRequest apiRequest) {
+  private SpecRevision spec(ApiRequest apiRequest) {
     ClusterState state = context.state();
-    return ApiResponses.of(
-        SPEC, new SpecRevision(state.ledger().revision(), context.history().yaml(state)));
+    return new SpecRevision(state.ledger().revision(), context.history().yaml(state));
   }
 
-  private ServerResponse apply(ApiRequest apiRequest) throws InterruptedException {
-    SpecRevision submitted = apiRequest.body(SPEC);
+  private ApplySpecResult apply(ApiRequest apiRequest, SpecRevision submitted)
+      throws InterruptedException {
+
     String yaml = checkClusterName(submitted.yaml());
-    if (apiRequest.query("unseen").isPresent()) {
+    if (apiRequest.isSet(ApiParameters.REJECT_OLD_REVISION)) {
       checkNotOldRevision(yaml);
     }
-    String reason = apiRequest.query("reason").orElse("apply");
+    String reason = apiRequest.query(ApiParameters.REASON).orElse("apply");
     ApiContext.SpecUpdate update = new ApiContext.SpecUpdate(submitted.revision(), yaml, reason);
-    return ApiResponses.of(
-        SPEC_CHANGE,
-        context.applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER));
+    return context.applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
   }
 
   /** Applying another cluster's file would remove everything from this cluster's spec. */
@@ -145,25 +94,23 @@ record SpecEndpoints(ApiContext context) {
             .formatted(entry.revision(), currentRevision));
   }
 
-  private ServerResponse plan(ApiRequest apiRequest) {
+  private PlanResponse plan(ApiRequest apiRequest, PlanResponse.Request request) {
     ClusterState desired =
-        apiRequest
-            .body(PLAN_REQUEST)
+        request
             .yaml()
             .map(yaml -> context.stateWithSpec(checkClusterName(yaml), apiRequest))
             .orElseGet(context::state);
-    return ApiResponses.of(PLAN_RESPONSE, context.plan(desired));
+    return context.plan(desired);
   }
 
-  private ServerResponse history(ApiRequest apiRequest) {
+  private RevisionList history(ApiRequest apiRequest) {
     context.state();
-    return ApiResponses.of(HISTORY, new RevisionList(context.history().entries()));
+    return new RevisionList(context.history().entries());
   }
 
-  private ServerResponse revision(ApiRequest apiRequest) {
+  private RevisionList.Revision getRevision(ApiRequest apiRequest) {
     context.state();
-    return ApiResponses.of(
-        REVISION, revision(ApiRequest.number("revision ", apiRequest.pathParameter("revision"))));
+    return revision(apiRequest.path(ApiParameters.REVISION));
   }
 
   private RevisionList.Revision revision(long revision) {
@@ -177,13 +124,12 @@ record SpecEndpoints(ApiContext context) {
                     "to list revisions, run: pcctl cluster history"));
   }
 
-  private ServerResponse rollback(ApiRequest apiRequest) throws InterruptedException {
-    RevisionList.RollbackTarget request = apiRequest.body(ROLLBACK);
+  private ApplySpecResult rollback(ApiRequest apiRequest, RevisionList.RollbackTarget request)
+      throws InterruptedException {
+
     String yaml = revision(request.to()).yaml();
     ApiContext.SpecUpdate update =
         new ApiContext.SpecUpdate(request.revision(), yaml, "rollback to " + request.to());
-    return ApiResponses.of(
-        SPEC_CHANGE,
-        context.applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER));
+    return context.applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
   }
 }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.EventSubject;
@@ -20,82 +22,45 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.stack.StackRevision;
-import org.personalcontainers.transport.http.ServerResponse;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
 record StackEndpoints(ApiContext context) {
   private static final Set<PlanResponse.Kind> TRANSIENT_KINDS =
       EnumSet.of(PlanResponse.Kind.NODE, PlanResponse.Kind.DEPENDENCY, PlanResponse.Kind.SAFETY);
 
-  private static final JsonCodec<StackList> STACKS = JsonCodec.of(StackList.class);
-  private static final JsonCodec<DeployStackRequest> DEPLOY_REQUEST =
-      JsonCodec.of(DeployStackRequest.class);
-  private static final JsonCodec<StackSource> SOURCE = JsonCodec.of(StackSource.class);
-  private static final JsonCodec<DeployStackResult> CHANGE = JsonCodec.of(DeployStackResult.class);
-
-  List<Endpoint> all() {
+  List<ApiRoute> all() {
     return List.of(
-        Endpoint.get(
-            "/v1/stacks",
-            StackList.class,
-            "List stacks and their state; `?hash=H&wait=S` waits up to S seconds (at most 25) until"
-                + " the hash differs from H; `?own=yes` accepts only the leader's own observations",
-            this::stacks),
-        Endpoint.get(
-            "/v1/stacks/{stack}/source",
-            StackSource.class,
-            "Get the stack's current compose file and its settings from cluster.yml",
-            this::source),
-        Endpoint.post(
-            "/v1/stacks/{stack}",
-            DeployStackRequest.class,
-            DeployStackResult.class,
-            "Deploy a stack; supports `?dry=yes`",
-            this::deploy),
-        Endpoint.post(
-            "/v1/stacks/{stack}/rollback",
-            DeployStackResult.class,
-            "Redeploy the previous revision; with `?from=CONTENT` only if that is still the desired"
-                + " content; supports `?dry=yes`",
-            this::rollback),
-        Endpoint.post(
-            "/v1/stacks/{stack}/stop",
-            DeployStackResult.class,
-            "Stop a stack and keep its revisions and volumes; supports `?dry=yes`",
+        ApiRoute.of(ApiEndpoints.LIST_STACKS, this::list),
+        ApiRoute.of(ApiEndpoints.GET_STACK_SOURCE, this::source),
+        ApiRoute.of(ApiEndpoints.DEPLOY_STACK, this::deploy),
+        ApiRoute.of(ApiEndpoints.ROLLBACK_STACK, this::rollback),
+        ApiRoute.of(
+            ApiEndpoints.STOP_STACK,
             apiRequest ->
                 startOrStop(apiRequest, EventType.STACK_STOPPED, "stopped", StackStartStop::stop)),
-        Endpoint.post(
-            "/v1/stacks/{stack}/start",
-            DeployStackResult.class,
-            "Start a stopped stack; supports `?dry=yes`",
+        ApiRoute.of(
+            ApiEndpoints.START_STACK,
             apiRequest ->
                 startOrStop(apiRequest, EventType.STACK_STARTED, "started", StackStartStop::start)),
-        new Endpoint(
-            "DELETE",
-            "/v1/stacks/{stack}",
-            Optional.empty(),
-            Optional.of(DeployStackResult.class),
-            "Remove a stack and keep its volumes; supports `?dry=yes`",
-            this::remove));
+        ApiRoute.of(ApiEndpoints.REMOVE_STACK, this::remove));
   }
 
-  private ServerResponse stacks(ApiRequest apiRequest) throws InterruptedException {
-    String knownHash = apiRequest.query("hash").orElse("");
+  private StackList list(ApiRequest apiRequest) throws InterruptedException {
+    String knownHash = apiRequest.query(ApiParameters.HASH).orElse("");
     long end = System.nanoTime() + StatusEndpoints.waitTimeout(apiRequest).toNanos();
     while (true) {
       long changes = context.cluster().changes();
       StackList stacks =
           stacks(
-              apiRequest.query("own").isPresent()
+              apiRequest.isSet(ApiParameters.LEADER_ONLY)
                   ? ClusterSnapshot.of(context.lastPass())
                   : context.snapshot());
       long left = end - System.nanoTime();
       if (!stacks.hash().equals(knownHash) || left <= 0) {
-        return ApiResponses.of(STACKS, stacks);
+        return stacks;
       }
       context.cluster().awaitChange(changes, Duration.ofNanos(left));
     }
@@ -127,18 +92,9 @@ record StackEndpoints(ApiContext context) {
         : stack;
   }
 
-  private static StackName name(ApiRequest apiRequest) {
-    try {
-      return new StackName(apiRequest.pathParameter("stack"));
-    } catch (IllegalArgumentException invalid) {
-      throw ApiException.badRequest(
-          String.valueOf(invalid.getMessage()), "to list stacks, run: pcctl stack ls");
-    }
-  }
-
   /** Before the first deployment, returns only the settings from cluster.yml. */
-  private ServerResponse source(ApiRequest apiRequest) {
-    StackName name = name(apiRequest);
+  private StackSource source(ApiRequest apiRequest) {
+    StackName name = apiRequest.path(ApiParameters.STACK);
     StackUpdater updater = new StackUpdater(context, name);
     Optional<StackRevision> revision =
         updater
@@ -150,12 +106,10 @@ record StackEndpoints(ApiContext context) {
             updater.specSettings().values(),
             masked(revision),
             DeployRequestParser.builtInVariables(name));
-    return ApiResponses.of(
-        SOURCE,
-        new StackSource(
-            revision.map(StackRevision::file).orElse(""),
-            revision.map(StackRevision::text).orElse(""),
-            settings.byName()));
+    return new StackSource(
+        revision.map(StackRevision::file).orElse(""),
+        revision.map(StackRevision::text).orElse(""),
+        settings.byName());
   }
 
   /** Reveals only that a secret value is set. */
@@ -176,19 +130,20 @@ record StackEndpoints(ApiContext context) {
         : value;
   }
 
-  private ServerResponse deploy(ApiRequest apiRequest) throws InterruptedException {
-    StackName name = name(apiRequest);
+  private DeployStackResult deploy(ApiRequest apiRequest, DeployStackRequest request)
+      throws InterruptedException {
+    StackName name = apiRequest.path(ApiParameters.STACK);
     StackUpdater updater = new StackUpdater(context, name);
-    DeployStackResult change = updater.deploy(apiRequest.body(DEPLOY_REQUEST), apiRequest);
+    DeployStackResult change = updater.deploy(request, apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
-    return ApiResponses.of(CHANGE, change);
+    return change;
   }
 
-  private ServerResponse rollback(ApiRequest apiRequest) throws InterruptedException {
-    StackName name = name(apiRequest);
+  private DeployStackResult rollback(ApiRequest apiRequest) throws InterruptedException {
+    StackName name = apiRequest.path(ApiParameters.STACK);
     DeployStackResult change = new StackUpdater(context, name).rollback(apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_ROLLED_BACK, "rolled back");
-    return ApiResponses.of(CHANGE, change);
+    return change;
   }
 
   /** An operation that keeps the stack's revisions. */
@@ -197,26 +152,26 @@ record StackEndpoints(ApiContext context) {
         throws InterruptedException;
   }
 
-  private ServerResponse startOrStop(
+  private DeployStackResult startOrStop(
       ApiRequest apiRequest, EventType type, String verb, Operation operation)
       throws InterruptedException {
-    StackName name = name(apiRequest);
+    StackName name = apiRequest.path(ApiParameters.STACK);
     DeployStackResult change =
         operation.apply(new StackStartStop(context, new StackUpdater(context, name)), apiRequest);
     recordEvent(apiRequest, change, type, verb);
-    return ApiResponses.of(CHANGE, change);
+    return change;
   }
 
-  private ServerResponse remove(ApiRequest apiRequest) throws InterruptedException {
-    StackName name = name(apiRequest);
+  private DeployStackResult remove(ApiRequest apiRequest) throws InterruptedException {
+    StackName name = apiRequest.path(ApiParameters.STACK);
     DeployStackResult change = new StackUpdater(context, name).remove(apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_REMOVED, "removed");
-    return ApiResponses.of(CHANGE, change);
+    return change;
   }
 
   private void recordEvent(
       ApiRequest apiRequest, DeployStackResult change, EventType type, String verb) {
-    StackName name = name(apiRequest);
+    StackName name = apiRequest.path(ApiParameters.STACK);
     List<String> names = new ArrayList<>();
     change
         .services()

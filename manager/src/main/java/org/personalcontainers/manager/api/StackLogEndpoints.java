@@ -6,48 +6,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameter;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.http.RequestTarget;
-import org.personalcontainers.transport.http.ServerResponse;
 
 /** The stack logs endpoint. The agent on a swarm manager node reads the logs from Docker. */
 record StackLogEndpoints(ApiContext context, StackLogSource source) {
-  private static final JsonCodec<StackLogs> CODEC = JsonCodec.large(StackLogs.class);
 
-  /** Passed unchanged to the agent, which validates them. */
-  private static final List<String> FORWARDED_PARAMETERS =
-      List.of("tail", "since", "after", "wait", "failed");
-
-  private static final List<String> NUMERIC_PARAMETERS = List.of("tail", "since", "wait");
+  /** Passed unchanged to the agent. */
+  private static final List<ApiParameter<?>> FORWARDED_PARAMETERS =
+      List.of(
+          ApiParameters.LOG_TAIL,
+          ApiParameters.LOG_SINCE,
+          ApiParameters.LOG_AFTER,
+          ApiParameters.WAIT);
 
   /** Each service needs a separate Docker request. */
   private static final int MAX_SERVICES = 40;
 
-  List<Endpoint> all() {
-    return List.of(
-        Endpoint.get(
-            "/v1/stacks/{stack}/logs",
-            StackLogs.class,
-            "Get container logs; `?service=S` selects one service, `?tail=N` the last N lines of"
-                + " each container, `?since=S` the last S seconds, `?failed=yes` the last failed"
-                + " container of each service; `?after=NEXT&wait=S` continues from the `next` of an"
-                + " earlier response, waiting up to S seconds (at most 25)",
-            this::logs));
+  List<ApiRoute> all() {
+    return List.of(ApiRoute.of(ApiEndpoints.GET_STACK_LOGS, this::logs));
   }
 
-  private ServerResponse logs(ApiRequest apiRequest) {
-    NUMERIC_PARAMETERS.forEach(parameter -> apiRequest.number(parameter, 0));
+  private StackLogs logs(ApiRequest apiRequest) {
+
     StackView view = StackView.of(context, context.snapshot());
     StackList.Stack stack = stack(view, apiRequest);
     List<StackList.Service> services = services(stack, apiRequest);
     if (stack.state() == StackList.State.STOPPED) {
       String hint = "the stack is stopped; to start it, run: pcctl stack start " + stack.name();
-      return ApiResponses.of(CODEC, new StackLogs(List.of(), "", List.of(hint)));
+      return new StackLogs(List.of(), "", List.of(hint));
     }
     List<ServiceName> created =
         services.stream()
@@ -57,17 +52,19 @@ record StackLogEndpoints(ApiContext context, StackLogSource source) {
             .toList();
     StackLogs logs =
         created.isEmpty()
-            ? new StackLogs(List.of(), apiRequest.query("after").orElse(""), List.of())
+            ? new StackLogs(
+                List.of(), apiRequest.query(ApiParameters.LOG_AFTER).orElse(""), List.of())
             : fetch(view.input(), stack, created, apiRequest);
-    return ApiResponses.of(
-        CODEC, apiRequest.query("after").isPresent() ? logs : withEmptyLogNotices(logs, services));
+    return apiRequest.query(ApiParameters.LOG_AFTER).isPresent()
+        ? logs
+        : withEmptyLogNotices(logs, services);
   }
 
   private static StackList.Stack stack(StackView view, ApiRequest apiRequest) {
-    String name = apiRequest.pathParameter("stack");
+    StackName name = apiRequest.path(ApiParameters.STACK);
     List<StackList.Stack> all = view.all();
     return all.stream()
-        .filter(stack -> stack.name().value().equals(name))
+        .filter(stack -> stack.name().equals(name))
         .findFirst()
         .orElseThrow(
             () ->
@@ -85,7 +82,7 @@ record StackLogEndpoints(ApiContext context, StackLogSource source) {
       throw ApiException.unavailable(
           "the state of the stack is unknown: " + stack.note(), "try again");
     }
-    Optional<String> serviceName = apiRequest.query("service");
+    Optional<String> serviceName = apiRequest.query(ApiParameters.LOG_SERVICE);
     List<StackList.Service> requested =
         stack.services().stream()
             .filter(service -> serviceName.map(service.name().value()::equals).orElse(true))
@@ -120,9 +117,12 @@ record StackLogEndpoints(ApiContext context, StackLogSource source) {
             .with(
                 "services",
                 services.stream().map(ServiceName::value).collect(Collectors.joining(",")));
-    for (String parameter : FORWARDED_PARAMETERS) {
-      Optional<String> value = apiRequest.query(parameter);
-      target = value.isPresent() ? target.with(parameter, value.get()) : target;
+    for (ApiParameter<?> parameter : FORWARDED_PARAMETERS) {
+      Optional<String> value = apiRequest.query(parameter).map(String::valueOf);
+      target = value.isPresent() ? target.with(parameter.name(), value.get()) : target;
+    }
+    if (apiRequest.isSet(ApiParameters.LOG_FAILED)) {
+      target = target.with("failed", "true");
     }
     try {
       return source.read(swarmManager(input), target);

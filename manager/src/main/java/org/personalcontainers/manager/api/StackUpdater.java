@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
@@ -104,7 +105,7 @@ record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup)
 
   /** An automatic rollback must undo only the client's own deployment. */
   private void checkExpectedContent(ApiRequest apiRequest) {
-    Optional<String> from = apiRequest.query("from");
+    Optional<String> from = apiRequest.query(ApiParameters.FROM_CONTENT).map(ContentHash::value);
     if (from.isPresent() && !from.equals(lookup.currentContent().map(ContentHash::value))) {
       throw ApiException.conflict(
           "stack \""

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
@@ -11,9 +13,7 @@ import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NetworkList;
-import org.personalcontainers.core.api.TimingTrace;
 import org.personalcontainers.core.api.VolumeList;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.DeferredChange;
@@ -23,7 +23,6 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
-import org.personalcontainers.transport.http.ServerResponse;
 
 /**
  * Endpoints for status, approvals and events.
@@ -31,7 +30,6 @@ import org.personalcontainers.transport.http.ServerResponse;
  * @param self this manager's node
  */
 record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self) {
-  static final String EVENTS_PATH = "/v1/events";
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
@@ -41,66 +39,26 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
    */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  private static final JsonCodec<ClusterInfo> CLUSTER_INFO = JsonCodec.of(ClusterInfo.class);
-  private static final JsonCodec<ClusterStatus> STATUS = JsonCodec.of(ClusterStatus.class);
-  private static final JsonCodec<ApprovalList> APPROVAL_LIST = JsonCodec.of(ApprovalList.class);
-  private static final JsonCodec<ApprovalList.Approval> APPROVAL =
-      JsonCodec.of(ApprovalList.Approval.class);
-  private static final JsonCodec<NetworkList> NETWORKS = JsonCodec.of(NetworkList.class);
-  private static final JsonCodec<VolumeList> VOLUMES = JsonCodec.of(VolumeList.class);
-  private static final JsonCodec<EventList> EVENTS = JsonCodec.of(EventList.class);
-  private static final JsonCodec<TimingTrace> TRACE = JsonCodec.large(TimingTrace.class);
-
-  List<Endpoint> all() {
+  List<ApiRoute> all() {
     return List.of(
-        Endpoint.get(
-            "/v1/cluster",
-            ClusterInfo.class,
-            "Get the cluster's identity and leader",
-            this::clusterInfo),
-        Endpoint.get(
-            "/v1/status",
-            ClusterStatus.class,
-            "Get the cluster status; `?hash=H&wait=S` waits up to S seconds (at most 25) until the"
-                + " hash differs from H",
-            this::status),
-        Endpoint.get(
-            "/v1/approvals", ApprovalList.class, "List pending approvals", this::approvals),
-        Endpoint.post(
-            "/v1/approvals/{id}",
-            ApprovalList.Approval.class,
-            "Approve one step; 409 if cluster.yml has changed since the approval was requested",
-            this::approve),
-        Endpoint.get(
-            "/v1/networks", NetworkList.class, "List the networks in the spec", this::networks),
-        Endpoint.get(
-            "/v1/volumes",
-            VolumeList.class,
-            "List the volumes in the spec, with their bricks and mounts",
-            this::volumes),
-        Endpoint.get(
-            EVENTS_PATH,
-            EventList.class,
-            "List events; `?after=N&wait=S` returns the events after N, waiting up to S seconds (at"
-                + " most 25)",
-            this::events),
-        Endpoint.get(
-            "/v1/trace",
-            TimingTrace.class,
-            "Get this manager's recent operations and steps with their durations",
-            apiRequest -> ApiResponses.of(TRACE, tracer.trace())));
+        ApiRoute.of(ApiEndpoints.GET_CLUSTER, this::clusterInfo),
+        ApiRoute.of(ApiEndpoints.GET_STATUS, this::status),
+        ApiRoute.of(ApiEndpoints.LIST_APPROVALS, this::approvals),
+        ApiRoute.of(ApiEndpoints.APPROVE, this::approve),
+        ApiRoute.of(ApiEndpoints.LIST_NETWORKS, this::networks),
+        ApiRoute.of(ApiEndpoints.LIST_VOLUMES, this::volumes),
+        ApiRoute.of(ApiEndpoints.LIST_EVENTS, this::events),
+        ApiRoute.of(ApiEndpoints.GET_TRACE, _ -> tracer.trace()));
   }
 
-  private ServerResponse clusterInfo(ApiRequest apiRequest) {
+  private ClusterInfo clusterInfo(ApiRequest apiRequest) {
     ClusterState state = context.state();
-    return ApiResponses.of(
-        CLUSTER_INFO,
-        new ClusterInfo(
-            state.spec().cluster(),
-            state.ledger().cluster(),
-            state.epoch(),
-            state.ledger().revision(),
-            leader()));
+    return new ClusterInfo(
+        state.spec().cluster(),
+        state.ledger().cluster(),
+        state.epoch(),
+        state.ledger().revision(),
+        leader());
   }
 
   private Optional<NodeName> leader() {
@@ -108,12 +66,12 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
   }
 
   static Duration waitTimeout(ApiRequest apiRequest) {
-    Duration requested = Duration.ofSeconds(Math.max(0, apiRequest.number("wait", 0)));
+    Duration requested = Duration.ofSeconds(apiRequest.query(ApiParameters.WAIT).orElse(0L));
     return requested.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : requested;
   }
 
-  private ServerResponse status(ApiRequest apiRequest) throws InterruptedException {
-    String knownHash = apiRequest.query("hash").orElse("");
+  private ClusterStatus status(ApiRequest apiRequest) throws InterruptedException {
+    String knownHash = apiRequest.query(ApiParameters.HASH).orElse("");
     long end = System.nanoTime() + waitTimeout(apiRequest).toNanos();
     while (true) {
       long changes = context.cluster().changes();
@@ -121,7 +79,7 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
           new StatusView(context.cluster(), self).of(context.snapshot(), leader());
       long left = end - System.nanoTime();
       if (!status.hash().equals(knownHash) || left <= 0) {
-        return ApiResponses.of(STATUS, status);
+        return status;
       }
       long wait =
           status.state() == ClusterStatus.State.BLOCKED
@@ -131,8 +89,8 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
     }
   }
 
-  private ServerResponse approvals(ApiRequest apiRequest) {
-    return ApiResponses.of(APPROVAL_LIST, new ApprovalList(pending().map(this::approval).toList()));
+  private ApprovalList approvals(ApiRequest apiRequest) {
+    return new ApprovalList(pending().map(this::approval).toList());
   }
 
   private Stream<Reason.NeedsApproval> pending() {
@@ -157,8 +115,8 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
         requested.approval(), node, requested.step().description(), state);
   }
 
-  private ServerResponse approve(ApiRequest apiRequest) throws InterruptedException {
-    ApprovalId id = approvalId(apiRequest);
+  private ApprovalList.Approval approve(ApiRequest apiRequest) throws InterruptedException {
+    ApprovalId id = apiRequest.path(ApiParameters.APPROVAL);
     context.lastPass();
     Reason.NeedsApproval requested =
         pending()
@@ -177,16 +135,7 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
         EventType.APPROVAL_GRANTED,
         EventSubject.Kind.APPROVAL.named(id),
         "approved: " + approved.text());
-    return ApiResponses.of(APPROVAL, approved);
-  }
-
-  private static ApprovalId approvalId(ApiRequest apiRequest) {
-    try {
-      return new ApprovalId(apiRequest.pathParameter("id"));
-    } catch (IllegalArgumentException invalid) {
-      throw ApiException.badRequest(
-          String.valueOf(invalid.getMessage()), "to list approvals, run: pcctl cluster approvals");
-    }
+    return approved;
   }
 
   /** An approval is valid for one spec revision only. */
@@ -200,21 +149,21 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
     return new Proposal.Accepted(state.with(state.ledger().withApproval(currentId)), List.of());
   }
 
-  private ServerResponse networks(ApiRequest apiRequest) {
-    return ApiResponses.of(NETWORKS, new NetworkView(planningInput()).all());
+  private NetworkList networks(ApiRequest apiRequest) {
+    return new NetworkView(planningInput()).all();
   }
 
-  private ServerResponse volumes(ApiRequest apiRequest) {
-    return ApiResponses.of(VOLUMES, new VolumeView(planningInput()).all());
+  private VolumeList volumes(ApiRequest apiRequest) {
+    return new VolumeView(planningInput()).all();
   }
 
   private PlanningInput planningInput() {
     return context.snapshot().input();
   }
 
-  private ServerResponse events(ApiRequest apiRequest) throws InterruptedException {
-    long after = apiRequest.number("after", 0);
+  private EventList events(ApiRequest apiRequest) throws InterruptedException {
+    long after = apiRequest.query(ApiParameters.AFTER_EVENT).orElse(0L);
     context.eventLog().await(after, waitTimeout(apiRequest));
-    return ApiResponses.of(EVENTS, context.eventLog().list(after, _ -> true));
+    return context.eventLog().list(after, _ -> true);
   }
 }

@@ -16,6 +16,7 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.agents.AgentLogClient;
 import org.personalcontainers.manager.api.ApiWiring;
+import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
 import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.manager.api.PlanView;
@@ -24,9 +25,9 @@ import org.personalcontainers.manager.api.ReconcileTracer;
 import org.personalcontainers.manager.api.SpecStackDeployer;
 import org.personalcontainers.manager.certificates.AcmeSubprocess;
 import org.personalcontainers.manager.events.EventLog;
-import org.personalcontainers.manager.join.BootstrapEndpoints;
 import org.personalcontainers.manager.join.Bootstrapper;
 import org.personalcontainers.manager.join.JoinKeyRepository;
+import org.personalcontainers.manager.join.JoinRequestEndpoints;
 import org.personalcontainers.manager.join.LocalAgentSocketClient;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.metrics.ManagerMetrics;
@@ -124,13 +125,13 @@ public final class Manager implements AutoCloseable {
         cloneDetector.guard(
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
     RequestHandler routes = new ManagerMetrics(metrics, lifecycle, clock, leaderForwarder);
-    BootstrapEndpoints joinEndpoints =
-        new BootstrapEndpoints(bootstrapper, admission, PlanView::preview);
+
     BoundedHttpServer socket =
         openSocket(
             paths,
             new SocketRouter(
-                joinEndpoints,
+                new BootstrapEndpoints(bootstrapper, PlanView::preview).router(),
+                new JoinRequestEndpoints(admission),
                 new MemberCommandEndpoint(self.node(), lifecycle::execute),
                 routes,
                 new UnixGroups(paths.groupFile())));

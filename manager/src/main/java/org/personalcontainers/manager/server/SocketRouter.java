@@ -2,7 +2,10 @@ package org.personalcontainers.manager.server;
 
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.manager.join.BootstrapEndpoints;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.manager.api.ApiRouter;
+import org.personalcontainers.manager.join.JoinRequestEndpoints;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -17,17 +20,18 @@ final class SocketRouter implements RequestHandler {
   private static final String ROOT = "root";
   private static final String OPERATOR_GROUP = "pcctl";
 
-  private final SortedMap<String, RequestHandler> operatorRoutes;
+  private final ApiRouter bootstrap;
   private final SortedMap<String, RequestHandler> agentRoutes;
   private final RequestHandler api;
   private final UnixGroups groups;
 
   SocketRouter(
-      BootstrapEndpoints joinEndpoints,
+      ApiRouter bootstrap,
+      JoinRequestEndpoints joinEndpoints,
       RequestHandler membership,
       RequestHandler api,
       UnixGroups groups) {
-    this.operatorRoutes = joinEndpoints.operatorHandlers();
+    this.bootstrap = bootstrap;
     this.agentRoutes = joinEndpoints.agentHandlers();
     agentRoutes.put("POST /v1/membership", membership);
     this.api = api;
@@ -42,16 +46,17 @@ final class SocketRouter implements RequestHandler {
     String route = request.method() + " " + request.path();
     if (user.user().equals(ROOT)) {
       return Optional.ofNullable(agentRoutes.get(route))
-          .orElseGet(() -> operatorHandler(route))
+          .orElseGet(() -> operatorHandler(user, request))
           .handle(request);
     }
     return groups.isMember(user, OPERATOR_GROUP)
-        ? operatorHandler(route).handle(request)
+        ? operatorHandler(user, request).handle(request)
         : ServerResponse.text(
             403, "permission denied: user " + user.user() + " is not in group " + OPERATOR_GROUP);
   }
 
-  private RequestHandler operatorHandler(String route) {
-    return operatorRoutes.getOrDefault(route, api);
+  private RequestHandler operatorHandler(RemotePeer.LocalUser user, ServerRequest request) {
+    Caller caller = new Caller(user.user(), UserRole.ADMIN, "local");
+    return bootstrap.hasPath(request.path()) ? _ -> bootstrap.handle(request, caller) : api;
   }
 }

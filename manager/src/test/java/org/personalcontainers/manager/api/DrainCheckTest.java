@@ -109,7 +109,7 @@ class DrainCheckTest {
 
   private static List<String> stopWarnings(ApiFixture fixture, String node)
       throws InterruptedException {
-    RequestTarget target = RequestTarget.of("/v1/nodes/" + node + "/drain").with("dry", "yes");
+    RequestTarget target = RequestTarget.of("/v1/nodes/" + node + "/drain").with("dry_run", "true");
     ApplySpecResult dryRunResult =
         JsonCodec.of(ApplySpecResult.class).read(post(fixture, target, new byte[0]).body());
     return dryRunResult.plan().waiting().stream()

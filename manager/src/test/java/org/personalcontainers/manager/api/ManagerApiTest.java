@@ -53,7 +53,7 @@ class ManagerApiTest {
   void appliesSpecWithCommentsAndAuthorAfterDryRun() throws InterruptedException {
     SpecRevision old = spec();
     SpecRevision updated = new SpecRevision(old.revision(), "# mine\n" + withLabel(old.yaml()));
-    ApplySpecResult dryRunResult = read(ApplySpecResult.class, put("/v1/spec", "dry", updated));
+    ApplySpecResult dryRunResult = read(ApplySpecResult.class, put("/v1/spec", "dry_run", updated));
     assertEquals(ApplySpecResult.Outcome.DRY_RUN, dryRunResult.outcome());
     assertTrue(dryRunResult.diff().startsWith("+ # mine\n"), dryRunResult.diff());
     assertEquals(old, spec());
@@ -320,7 +320,7 @@ class ManagerApiTest {
   private ServerResponse put(String path, String query, SpecRevision revision)
       throws InterruptedException {
     RequestTarget target =
-        query.isEmpty() ? RequestTarget.of(path) : RequestTarget.of(path).with(query, "yes");
+        query.isEmpty() ? RequestTarget.of(path) : RequestTarget.of(path).with(query, "true");
     return call("PUT", target, JsonCodec.of(SpecRevision.class).write(revision));
   }
 

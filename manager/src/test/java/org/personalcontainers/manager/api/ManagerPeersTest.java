@@ -180,9 +180,11 @@ class ManagerPeersTest {
         "cached observations must not be reported as converged");
     assertEquals("no route", status.nodes().getLast().note());
     assertEquals(200, send("/v1/stacks").status());
-    TreeMap<String, String> own = new TreeMap<>(Map.of("own", "yes"));
+    TreeMap<String, String> own = new TreeMap<>(Map.of("leader_only", "true"));
     assertEquals(
-        503, send("/v1/stacks", own).status(), "own=yes must not accept cached observations");
+        503,
+        send("/v1/stacks", own).status(),
+        "leader_only=true must not accept cached observations");
     assertEquals(
         List.of(
             ClusterStatus.ManagerState.REACHABLE,

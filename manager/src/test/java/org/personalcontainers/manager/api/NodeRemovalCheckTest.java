@@ -47,7 +47,7 @@ class NodeRemovalCheckTest {
     ApplySpecResult dryRunResult =
         read(
             ApplySpecResult.class,
-            remove(fixture, RequestTarget.of("/v1/nodes/pi4").with("dry", "y")));
+            remove(fixture, RequestTarget.of("/v1/nodes/pi4").with("dry_run", "true")));
     assertEquals(ApplySpecResult.Outcome.DRY_RUN, dryRunResult.outcome());
     assertTrue(
         steps(dryRunResult).stream().anyMatch(step -> step.contains("pi4")),
@@ -74,7 +74,8 @@ class NodeRemovalCheckTest {
     two.cluster().awaitChange(two.cluster().changes(), Duration.ZERO);
     ApplySpecResult dryRunResult =
         read(
-            ApplySpecResult.class, remove(two, RequestTarget.of("/v1/nodes/pi2").with("dry", "y")));
+            ApplySpecResult.class,
+            remove(two, RequestTarget.of("/v1/nodes/pi2").with("dry_run", "true")));
     assertEquals(
         List.of(
             "volume docker on pi2: the data in /opt/docker exists only on this node; copy it first"

@@ -53,7 +53,7 @@ class WrongSpecFileTest {
   @Test
   void oldRevisionTextRequiresExplicitRevision() throws InterruptedException {
     RequestTarget withRevision = RequestTarget.of("/v1/spec");
-    RequestTarget withoutRevision = withRevision.with("unseen", "yes");
+    RequestTarget withoutRevision = withRevision.with("reject_old_revision", "true");
     String first = "# first\n" + spec().yaml();
     assertEquals(200, applySpec(withoutRevision, 1, first).status());
     assertEquals(200, applySpec(withoutRevision, 2, "# second\n" + first).status());

@@ -1,0 +1,41 @@
+package org.personalcontainers.core.api;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A client's request to an {@link ApiEndpoint}.
+ *
+ * @param path the endpoint's template with the path parameters that are set, not percent-encoded
+ */
+public record ApiCall<Q, R>(
+    ApiEndpoint<Q, R> endpoint, String path, SortedMap<String, String> query, Optional<Q> body) {
+  public ApiCall {
+    query = Collections.unmodifiableSortedMap(new TreeMap<>(query));
+  }
+
+  /** Sets a path or query parameter. Throws if the endpoint does not declare it. */
+  public <T> ApiCall<Q, R> with(ApiParameter<T> parameter, T value) {
+    if (!endpoint.parameters().contains(parameter)) {
+      throw new IllegalStateException(endpoint + " has no parameter " + parameter.name());
+    }
+    String text = String.valueOf(value);
+    if (endpoint.isPathParameter(parameter)) {
+      return new ApiCall<>(endpoint, path.replace("{" + parameter.name() + "}", text), query, body);
+    }
+    SortedMap<String, String> extended = new TreeMap<>(query);
+    extended.put(parameter.name(), text);
+    return new ApiCall<>(endpoint, path, extended, body);
+  }
+
+  public ApiCall<Q, R> withBody(Q value) {
+    return new ApiCall<>(endpoint, path, query, Optional.of(value));
+  }
+
+  /** Returns the call that only previews this one. */
+  public ApiCall<Q, R> dryRun() {
+    return with(ApiParameters.DRY_RUN, true);
+  }
+}

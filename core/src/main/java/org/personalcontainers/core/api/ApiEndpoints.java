@@ -1,0 +1,374 @@
+package org.personalcontainers.core.api;
+
+import static org.personalcontainers.core.api.ApiEndpoint.declare;
+import static org.personalcontainers.core.api.ApiParameters.AFTER_EVENT;
+import static org.personalcontainers.core.api.ApiParameters.APPROVAL;
+import static org.personalcontainers.core.api.ApiParameters.CREATE_ONLY;
+import static org.personalcontainers.core.api.ApiParameters.DOMAIN;
+import static org.personalcontainers.core.api.ApiParameters.DRY_RUN;
+import static org.personalcontainers.core.api.ApiParameters.ENROLLMENT;
+import static org.personalcontainers.core.api.ApiParameters.FINGERPRINT;
+import static org.personalcontainers.core.api.ApiParameters.FROM_CONTENT;
+import static org.personalcontainers.core.api.ApiParameters.HASH;
+import static org.personalcontainers.core.api.ApiParameters.JOIN_KEY;
+import static org.personalcontainers.core.api.ApiParameters.LEADER_ONLY;
+import static org.personalcontainers.core.api.ApiParameters.LOG_AFTER;
+import static org.personalcontainers.core.api.ApiParameters.LOG_FAILED;
+import static org.personalcontainers.core.api.ApiParameters.LOG_SERVICE;
+import static org.personalcontainers.core.api.ApiParameters.LOG_SINCE;
+import static org.personalcontainers.core.api.ApiParameters.LOG_TAIL;
+import static org.personalcontainers.core.api.ApiParameters.NODE;
+import static org.personalcontainers.core.api.ApiParameters.REASON;
+import static org.personalcontainers.core.api.ApiParameters.REJECT_OLD_REVISION;
+import static org.personalcontainers.core.api.ApiParameters.REVISION;
+import static org.personalcontainers.core.api.ApiParameters.SECRET;
+import static org.personalcontainers.core.api.ApiParameters.STACK;
+import static org.personalcontainers.core.api.ApiParameters.WAIT;
+import static org.personalcontainers.core.api.UserRole.ADMIN;
+import static org.personalcontainers.core.api.UserRole.DEPLOYER;
+import static org.personalcontainers.core.api.UserRole.VIEWER;
+
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.api.ApiEndpoint.Routing;
+
+/**
+ * The catalogue of the manager's API. The manager binds a handler to each constant, pcctl calls
+ * through them, and docs/reference/openapi.json is generated from them. Reads that can reveal a
+ * secret require a deployer.
+ */
+public final class ApiEndpoints {
+  public static final ApiEndpoint<NoBody, Object> GET_OPENAPI =
+      declare("GET", "/v1/openapi.json", "Get the OpenAPI document of this API")
+          .role(VIEWER)
+          .routing(Routing.LOCAL)
+          .returns(Object.class);
+  public static final ApiEndpoint<BootstrapMessages.Request, BootstrapMessages.Preview>
+      PLAN_BOOTSTRAP =
+          declare(
+                  "POST",
+                  "/v1/bootstrap/plan",
+                  "Preview a bootstrap; generates cluster.yml if the request has none")
+              .role(ADMIN)
+              .routing(Routing.SOCKET)
+              .body(BootstrapMessages.Request.class)
+              .returns(BootstrapMessages.Preview.class);
+  public static final ApiEndpoint<BootstrapMessages.Request, BootstrapMessages.Result> BOOTSTRAP =
+      declare(
+              "POST",
+              "/v1/bootstrap",
+              "Create a cluster; 409 if a node is already claimed or in a cluster; after a 503,"
+                  + " repeat the request to resume")
+          .role(ADMIN)
+          .routing(Routing.SOCKET)
+          .body(BootstrapMessages.Request.class)
+          .returns(BootstrapMessages.Result.class);
+  public static final ApiEndpoint<NoBody, ClusterInfo> GET_CLUSTER =
+      declare("GET", "/v1/cluster", "Get the cluster's identity and leader")
+          .role(VIEWER)
+          .returns(ClusterInfo.class);
+  public static final ApiEndpoint<NoBody, ClusterStatus> GET_STATUS =
+      declare("GET", "/v1/status", "Get the cluster status")
+          .role(VIEWER)
+          .parameters(HASH, WAIT)
+          .returns(ClusterStatus.class);
+  public static final ApiEndpoint<NoBody, ApprovalList> LIST_APPROVALS =
+      declare("GET", "/v1/approvals", "List pending approvals")
+          .role(VIEWER)
+          .returns(ApprovalList.class);
+  public static final ApiEndpoint<NoBody, ApprovalList.Approval> APPROVE =
+      declare(
+              "POST",
+              "/v1/approvals/{approval}",
+              "Approve one step; 409 if cluster.yml has changed since the approval was requested")
+          .role(ADMIN)
+          .parameters(APPROVAL)
+          .returns(ApprovalList.Approval.class);
+  public static final ApiEndpoint<NoBody, NetworkList> LIST_NETWORKS =
+      declare("GET", "/v1/networks", "List the networks in the spec")
+          .role(VIEWER)
+          .returns(NetworkList.class);
+  public static final ApiEndpoint<NoBody, VolumeList> LIST_VOLUMES =
+      declare("GET", "/v1/volumes", "List the volumes in the spec, with their bricks and mounts")
+          .role(VIEWER)
+          .returns(VolumeList.class);
+  public static final ApiEndpoint<NoBody, EventList> LIST_EVENTS =
+      declare("GET", "/v1/events", "List events")
+          .role(VIEWER)
+          .routing(Routing.LEADER_IF_CONNECTED)
+          .parameters(AFTER_EVENT, WAIT)
+          .returns(EventList.class);
+  public static final ApiEndpoint<NoBody, TimingTrace> GET_TRACE =
+      declare(
+              "GET",
+              "/v1/trace",
+              "Get the leader's recent operations and steps with their durations")
+          .role(VIEWER)
+          .returns(TimingTrace.class);
+  public static final ApiEndpoint<NoBody, SpecRevision> GET_SPEC =
+      declare(
+              "GET",
+              "/v1/spec",
+              "Get cluster.yml as it was written, including comments and stack settings")
+          .role(DEPLOYER)
+          .returns(SpecRevision.class);
+  public static final ApiEndpoint<SpecRevision, ApplySpecResult> APPLY_SPEC =
+      declare(
+              "PUT",
+              "/v1/spec",
+              "Apply cluster.yml; `revision` is the revision that the change is based on; an"
+                  + " unchanged text writes nothing; 409 with a diff if the spec has changed since")
+          .role(ADMIN)
+          .parameters(REASON, REJECT_OLD_REVISION, DRY_RUN)
+          .body(SpecRevision.class)
+          .returns(ApplySpecResult.class);
+  public static final ApiEndpoint<PlanResponse.Request, PlanResponse> PLAN_SPEC =
+      declare(
+              "POST",
+              "/v1/plan",
+              "Preview all steps for the current or a given cluster.yml, without changing anything")
+          .role(VIEWER)
+          .body(PlanResponse.Request.class)
+          .returns(PlanResponse.class);
+  public static final ApiEndpoint<NoBody, RevisionList> LIST_REVISIONS =
+      declare("GET", "/v1/history", "List the last 100 revisions, newest first")
+          .role(VIEWER)
+          .returns(RevisionList.class);
+  public static final ApiEndpoint<NoBody, RevisionList.Revision> GET_REVISION =
+      declare("GET", "/v1/history/{revision}", "Get one revision in full")
+          .role(DEPLOYER)
+          .parameters(REVISION)
+          .returns(RevisionList.Revision.class);
+  public static final ApiEndpoint<RevisionList.RollbackTarget, ApplySpecResult> ROLLBACK_SPEC =
+      declare("POST", "/v1/rollback", "Apply an older revision as a new one")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .body(RevisionList.RollbackTarget.class)
+          .returns(ApplySpecResult.class);
+  public static final ApiEndpoint<NoBody, RecoveryResult> RECOVER =
+      declare(
+              "POST",
+              "/v1/recovery",
+              "Resume a manager whose data is older than the state that the nodes have seen; 409 if"
+                  + " there is nothing to recover")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .returns(RecoveryResult.class);
+  public static final ApiEndpoint<NoBody, NodeList> LIST_NODES =
+      declare("GET", "/v1/nodes", "List nodes and pending join requests")
+          .role(VIEWER)
+          .returns(NodeList.class);
+  public static final ApiEndpoint<NoBody, NodeDetails> GET_NODE =
+      declare("GET", "/v1/nodes/{node}", "Get the details of a node")
+          .role(VIEWER)
+          .parameters(NODE)
+          .returns(NodeDetails.class);
+  public static final ApiEndpoint<NoBody, NoBody> ADMIT_NODE =
+      declare(
+              "POST",
+              "/v1/nodes/{node}/admit",
+              "Admit a pending node, regardless of the state of its join key")
+          .role(ADMIN)
+          .parameters(NODE, FINGERPRINT)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, NoBody> REPLACE_NODE =
+      declare(
+              "POST",
+              "/v1/nodes/{node}/replace",
+              "Replace a member with the pending node of the same name; 409 while the member is"
+                  + " reachable")
+          .role(ADMIN)
+          .parameters(NODE, FINGERPRINT)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NodeLabelChange, ApplySpecResult> LABEL_NODE =
+      declare("POST", "/v1/nodes/{node}/label", "Set and remove node labels")
+          .role(ADMIN)
+          .parameters(NODE, DRY_RUN)
+          .body(NodeLabelChange.class)
+          .returns(ApplySpecResult.class);
+  public static final ApiEndpoint<NoBody, ApplySpecResult> DRAIN_NODE =
+      declare(
+              "POST",
+              "/v1/nodes/{node}/drain",
+              "Drain a node; the plan lists services that cannot run elsewhere; 409 if no other"
+                  + " node is known to be active")
+          .role(ADMIN)
+          .parameters(NODE, DRY_RUN)
+          .returns(ApplySpecResult.class);
+  public static final ApiEndpoint<NoBody, ApplySpecResult> ACTIVATE_NODE =
+      declare("POST", "/v1/nodes/{node}/activate", "Allow tasks to run on a node again")
+          .role(ADMIN)
+          .parameters(NODE, DRY_RUN)
+          .returns(ApplySpecResult.class);
+  public static final ApiEndpoint<NoBody, ApplySpecResult> REMOVE_NODE =
+      declare(
+              "DELETE",
+              "/v1/nodes/{node}",
+              "Remove a node from the cluster; the plan lists data that exists only on this node;"
+                  + " 409 if removal is not safe now, 422 if cluster.yml needs the node")
+          .role(ADMIN)
+          .parameters(NODE, DRY_RUN)
+          .returns(ApplySpecResult.class);
+  public static final ApiEndpoint<NoBody, StackList> LIST_STACKS =
+      declare("GET", "/v1/stacks", "List stacks and their state")
+          .role(VIEWER)
+          .parameters(HASH, WAIT, LEADER_ONLY)
+          .returns(StackList.class);
+  public static final ApiEndpoint<NoBody, StackSource> GET_STACK_SOURCE =
+      declare(
+              "GET",
+              "/v1/stacks/{stack}/source",
+              "Get the stack's current compose file and its settings")
+          .role(DEPLOYER)
+          .parameters(STACK)
+          .returns(StackSource.class);
+  public static final ApiEndpoint<NoBody, StackLogs> GET_STACK_LOGS =
+      declare("GET", "/v1/stacks/{stack}/logs", "Get container logs")
+          .role(DEPLOYER)
+          .parameters(STACK, LOG_SERVICE, LOG_TAIL, LOG_SINCE, LOG_FAILED, LOG_AFTER, WAIT)
+          .returns(StackLogs.class);
+  public static final ApiEndpoint<DeployStackRequest, DeployStackResult> DEPLOY_STACK =
+      declare("POST", "/v1/stacks/{stack}", "Deploy a stack")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(DeployStackRequest.class)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, DeployStackResult> ROLLBACK_STACK =
+      declare("POST", "/v1/stacks/{stack}/rollback", "Redeploy the previous revision of a stack")
+          .role(DEPLOYER)
+          .parameters(STACK, FROM_CONTENT, DRY_RUN)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, DeployStackResult> STOP_STACK =
+      declare("POST", "/v1/stacks/{stack}/stop", "Stop a stack and keep its revisions and volumes")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, DeployStackResult> START_STACK =
+      declare("POST", "/v1/stacks/{stack}/start", "Start a stopped stack")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, DeployStackResult> REMOVE_STACK =
+      declare("DELETE", "/v1/stacks/{stack}", "Remove a stack and keep its volumes")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, CertificateList> LIST_CERTIFICATES =
+      declare("GET", "/v1/certificates", "List certificates and the progress of their orders")
+          .role(VIEWER)
+          .returns(CertificateList.class);
+  public static final ApiEndpoint<NoBody, NoBody> RENEW_CERTIFICATE =
+      declare(
+              "POST",
+              "/v1/certificates/{domain}/renew",
+              "Order a new certificate now, regardless of the result of the last order")
+          .role(DEPLOYER)
+          .parameters(DOMAIN, DRY_RUN)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, SecretList> LIST_SECRETS =
+      declare(
+              "GET",
+              "/v1/secrets",
+              "List secrets, without their values, and the stacks that use them")
+          .role(VIEWER)
+          .returns(SecretList.class);
+  public static final ApiEndpoint<SetSecretRequest, SetSecretResult> SET_SECRET =
+      declare(
+              "POST",
+              "/v1/secrets/{secret}",
+              "Create or update a secret and redeploy the stacks that use it")
+          .role(DEPLOYER)
+          .parameters(SECRET, CREATE_ONLY, DRY_RUN)
+          .body(SetSecretRequest.class)
+          .returns(SetSecretResult.class);
+  public static final ApiEndpoint<SetSecretRequest, SetSecretResult> ROTATE_SECRET =
+      declare(
+              "POST",
+              "/v1/secrets/{secret}/rotation",
+              "Update an existing secret and redeploy the stacks that use it")
+          .role(DEPLOYER)
+          .parameters(SECRET, DRY_RUN)
+          .body(SetSecretRequest.class)
+          .returns(SetSecretResult.class);
+  public static final ApiEndpoint<NoBody, NoBody> REMOVE_SECRET =
+      declare("DELETE", "/v1/secrets/{secret}", "Remove a secret that no stack uses")
+          .role(DEPLOYER)
+          .parameters(SECRET, DRY_RUN)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, JoinKeyList> LIST_JOIN_KEYS =
+      declare("GET", "/v1/keys", "List join keys, without their secrets")
+          .role(ADMIN)
+          .returns(JoinKeyList.class);
+  public static final ApiEndpoint<JoinKeyList.CreateRequest, JoinKeyList.Created> CREATE_JOIN_KEY =
+      declare("POST", "/v1/keys", "Create a join key; the secret is returned only once")
+          .role(ADMIN)
+          .body(JoinKeyList.CreateRequest.class)
+          .returns(JoinKeyList.Created.class);
+  public static final ApiEndpoint<NoBody, NoBody> REVOKE_JOIN_KEY =
+      declare(
+              "DELETE",
+              "/v1/keys/{key}",
+              "Revoke a join key; nodes that have already joined are not affected")
+          .role(ADMIN)
+          .parameters(JOIN_KEY)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<Enrollment.Request, Enrollment.Created> CREATE_ENROLLMENT =
+      declare(
+              "POST",
+              "/v1/enrollments",
+              "Create a one-time enrollment code for `pcctl context add`, valid for one hour; the"
+                  + " role `metrics` grants access to metrics only")
+          .role(ADMIN)
+          .body(Enrollment.Request.class)
+          .returns(Enrollment.Created.class);
+  public static final ApiEndpoint<NoBody, NoBody> CONSUME_ENROLLMENT =
+      declare(
+              "DELETE",
+              "/v1/enrollments/{enrollment}",
+              "Invalidate an enrollment code; a follower calls this on the leader when it enrolls a"
+                  + " user")
+          .role(ADMIN)
+          .parameters(ENROLLMENT)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<Enrollment.RedeemRequest, Enrollment.Credentials>
+      REDEEM_ENROLLMENT =
+          declare(
+                  "POST",
+                  "/v1/users",
+                  "Issue a certificate in exchange for proof of an enrollment code; 403 for any"
+                      + " invalid code")
+              .unauthenticated()
+              .routing(Routing.LOCAL)
+              .body(Enrollment.RedeemRequest.class)
+              .returns(Enrollment.Credentials.class);
+
+  private ApiEndpoints() {}
+
+  /** Returns all endpoints. */
+  public static List<ApiEndpoint<?, ?>> all() {
+    return Index.ALL;
+  }
+
+  /** Returns the endpoint that serves a request. */
+  public static Optional<ApiEndpoint<?, ?>> find(String method, String path) {
+    return all().stream()
+        .filter(endpoint -> endpoint.method().equals(method) && endpoint.match(path).isPresent())
+        .findFirst();
+  }
+
+  /** Collects the constants on first use, so that none can be forgotten. */
+  private static final class Index {
+    static final List<ApiEndpoint<?, ?>> ALL =
+        Arrays.stream(ApiEndpoints.class.getFields()).<ApiEndpoint<?, ?>>map(Index::read).toList();
+
+    private static ApiEndpoint<?, ?> read(Field constant) {
+      try {
+        return (ApiEndpoint<?, ?>) constant.get(null);
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException("cannot read " + constant, e);
+      }
+    }
+  }
+}

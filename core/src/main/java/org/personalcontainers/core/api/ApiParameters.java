@@ -1,0 +1,96 @@
+package org.personalcontainers.core.api;
+
+import org.personalcontainers.core.cert.CertificateDomain;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.spec.JoinKeyId;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.transport.identity.KeyFingerprint;
+
+/** The path and query parameters of {@link ApiEndpoints}. */
+public final class ApiParameters {
+  public static final ApiParameter<NodeName> NODE =
+      new ApiParameter<>("node", NodeName.class, "Node name", "to list nodes, run: pcctl node ls");
+  public static final ApiParameter<StackName> STACK =
+      new ApiParameter<>(
+          "stack", StackName.class, "Stack name", "to list stacks, run: pcctl stack ls");
+  public static final ApiParameter<SecretName> SECRET =
+      new ApiParameter<>(
+          "secret", SecretName.class, "Secret name", "to list secrets, run: pcctl secret ls");
+  public static final ApiParameter<CertificateDomain> DOMAIN =
+      new ApiParameter<>(
+          "domain",
+          CertificateDomain.class,
+          "Domain of the certificate",
+          "to list certificates, run: pcctl cert ls");
+  public static final ApiParameter<ApprovalId> APPROVAL =
+      new ApiParameter<>(
+          "approval",
+          ApprovalId.class,
+          "Approval ID",
+          "to list approvals, run: pcctl cluster approvals");
+  public static final ApiParameter<JoinKeyId> JOIN_KEY =
+      new ApiParameter<>(
+          "key", JoinKeyId.class, "Join key ID", "to list join keys, run: pcctl cluster key ls");
+  public static final ApiParameter<Long> REVISION =
+      new ApiParameter<>(
+          "revision",
+          Long.class,
+          "Revision of cluster.yml",
+          "to list revisions, run: pcctl cluster history");
+  public static final ApiParameter<String> ENROLLMENT =
+      new ApiParameter<>("enrollment", String.class, "ID of the enrollment code");
+
+  public static final ApiParameter<Boolean> DRY_RUN =
+      new ApiParameter<>(
+          "dry_run", Boolean.class, "Validate and preview the change without applying it");
+  public static final ApiParameter<String> HASH =
+      new ApiParameter<>(
+          "hash",
+          String.class,
+          "The `hash` of the previous response; the request waits until it changes");
+  public static final ApiParameter<Long> WAIT =
+      new ApiParameter<>(
+          "wait", Long.class, "Seconds to wait for a change; larger values than 25 count as 25");
+  public static final ApiParameter<Long> AFTER_EVENT =
+      new ApiParameter<>("after", Long.class, "Return only the events after this one");
+  public static final ApiParameter<String> REASON =
+      new ApiParameter<>("reason", String.class, "Description of the change for the history");
+  public static final ApiParameter<Boolean> REJECT_OLD_REVISION =
+      new ApiParameter<>(
+          "reject_old_revision",
+          Boolean.class,
+          "Return 409 if the text is that of an older revision; for clients that have not read the"
+              + " current one");
+  public static final ApiParameter<KeyFingerprint> FINGERPRINT =
+      new ApiParameter<>(
+          "fingerprint",
+          KeyFingerprint.class,
+          "Return 409 if the pending node has a different key",
+          "to list nodes, run: pcctl node ls");
+  public static final ApiParameter<Boolean> LEADER_ONLY =
+      new ApiParameter<>(
+          "leader_only",
+          Boolean.class,
+          "Return 503 instead of observations that were cached from a previous leader");
+  public static final ApiParameter<ContentHash> FROM_CONTENT =
+      new ApiParameter<>(
+          "from", ContentHash.class, "Roll back only if this is still the stack's desired content");
+  public static final ApiParameter<Boolean> CREATE_ONLY =
+      new ApiParameter<>("create_only", Boolean.class, "Return 409 if the secret exists");
+  public static final ApiParameter<String> LOG_SERVICE =
+      new ApiParameter<>("service", String.class, "Return only the logs of this service");
+  public static final ApiParameter<Long> LOG_TAIL =
+      new ApiParameter<>("tail", Long.class, "Number of lines to return per container");
+  public static final ApiParameter<Long> LOG_SINCE =
+      new ApiParameter<>("since", Long.class, "Maximum age of the lines, in seconds");
+  public static final ApiParameter<Boolean> LOG_FAILED =
+      new ApiParameter<>(
+          "failed", Boolean.class, "Return the logs of the last failed container of each service");
+  public static final ApiParameter<String> LOG_AFTER =
+      new ApiParameter<>("after", String.class, "Continue from the `next` of an earlier response");
+
+  private ApiParameters() {}
+}

@@ -1,0 +1,113 @@
+package org.personalcontainers.manager.api;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiParameter;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.transport.http.ServerRequest;
+import org.personalcontainers.transport.http.ServerResponse;
+
+/** Finds the route of a request, validates its parameters, and converts errors to responses. */
+public final class ApiRouter {
+  static final String CHECK_VERSION =
+      "check that pcctl and the manager have the same version; see docs/reference/api.md";
+
+  private final List<ApiRoute> routes;
+
+  public ApiRouter(List<ApiRoute> routes) {
+    this.routes = List.copyOf(routes);
+  }
+
+  List<ApiRoute> routes() {
+    return routes;
+  }
+
+  /** Returns whether a route has this path, with any method. */
+  public boolean hasPath(String path) {
+    return !routesOf(path).isEmpty();
+  }
+
+  private List<ApiRoute> routesOf(String path) {
+    return routes.stream().filter(route -> route.endpoint().match(path).isPresent()).toList();
+  }
+
+  /** Handles the request of an authenticated caller. */
+  public ServerResponse handle(ServerRequest request, Caller caller) throws InterruptedException {
+    List<ApiRoute> candidates = routesOf(request.path());
+    try {
+      for (ApiRoute route : candidates) {
+        if (route.endpoint().method().equals(request.method())) {
+          return route.handler().handle(parse(route.endpoint(), request, caller));
+        }
+      }
+      return noRoute(request, candidates);
+    } catch (ApiException e) {
+      return e.toResponse();
+    } catch (UnknownOutcomeException e) {
+      return ApiException.unknownOutcome(String.valueOf(e.getMessage()), request.path())
+          .toResponse();
+    }
+  }
+
+  private static ServerResponse noRoute(ServerRequest request, List<ApiRoute> candidates) {
+    if (candidates.isEmpty()) {
+      String message = "unknown endpoint " + request.method() + " " + request.path();
+      return new ApiException(ErrorCode.UNKNOWN_ENDPOINT, message, CHECK_VERSION).toResponse();
+    }
+    String allowed =
+        candidates.stream()
+            .map(route -> route.endpoint().method())
+            .collect(Collectors.joining(", "));
+    return new ApiException(
+            ErrorCode.METHOD_NOT_ALLOWED,
+            "method " + request.method() + " is not allowed for " + request.path(),
+            "allowed methods: " + allowed)
+        .toResponse()
+        .withHeader("Allow", allowed);
+  }
+
+  private static ApiRequest parse(
+      ApiEndpoint<?, ?> endpoint, ServerRequest request, Caller caller) {
+    rejectUnknownParameters(endpoint, request);
+    Map<String, String> texts = new HashMap<>(request.query());
+    texts.putAll(endpoint.match(request.path()).orElseThrow());
+    Map<ApiParameter<?>, Object> values = new HashMap<>();
+    for (ApiParameter<?> parameter : endpoint.parameters()) {
+      Optional.ofNullable(texts.get(parameter.name()))
+          .ifPresent(text -> values.put(parameter, parse(parameter, text)));
+    }
+    return new ApiRequest(request, values, caller);
+  }
+
+  private static Object parse(ApiParameter<?> parameter, String text) {
+    try {
+      return parameter.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw ApiException.badRequest(
+          "invalid parameter \"" + parameter.name() + "\": " + e.getMessage(), parameter.remedy());
+    }
+  }
+
+  /** An ignored parameter could turn a dry run into a real change. */
+  private static void rejectUnknownParameters(ApiEndpoint<?, ?> endpoint, ServerRequest request) {
+    List<String> valid =
+        endpoint.parameters().stream()
+            .filter(parameter -> !endpoint.isPathParameter(parameter))
+            .map(ApiParameter::name)
+            .toList();
+    for (String name : request.query().keySet()) {
+      if (!valid.contains(name)) {
+        throw ApiException.badRequest(
+            "unknown query parameter \"" + name + "\" for " + endpoint,
+            valid.isEmpty()
+                ? "this endpoint has no query parameters"
+                : "valid parameters: " + String.join(", ", valid));
+      }
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package org.personalcontainers.manager.api;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.manager.join.Bootstrapper;
+
+/** The bootstrap endpoints. They are served only on the Unix socket, never on the network. */
+public record BootstrapEndpoints(
+    Bootstrapper bootstrapper, Function<PlanningInput, PlanResponse> preview) {
+  public ApiRouter router() {
+    return new ApiRouter(
+        List.of(
+            ApiRoute.of(ApiEndpoints.PLAN_BOOTSTRAP, this::plan),
+            ApiRoute.of(ApiEndpoints.BOOTSTRAP, this::bootstrap)));
+  }
+
+  private BootstrapMessages.Preview plan(ApiRequest apiRequest, BootstrapMessages.Request body)
+      throws InterruptedException {
+    return switch (bootstrapper.dryRun(body.yaml())) {
+      case Bootstrapper.DryRunResult.Ready(String yaml, PlanningInput input, var missing) ->
+          new BootstrapMessages.Preview(yaml, preview.apply(input), missing);
+      case Bootstrapper.DryRunResult.Rejected(var rejection) -> throw toException(rejection);
+    };
+  }
+
+  private BootstrapMessages.Result bootstrap(ApiRequest apiRequest, BootstrapMessages.Request body)
+      throws InterruptedException {
+    return switch (bootstrapper.bootstrap(body)) {
+      case Bootstrapper.Result.Created(var state) ->
+          new BootstrapMessages.Result(
+              state.spec().cluster(), state.ledger().cluster(), state.ledger().revision());
+      case Bootstrapper.Result.Rejected rejection -> throw toException(rejection);
+    };
+  }
+
+  private static ApiException toException(Bootstrapper.Result.Rejected rejection) {
+    ErrorCode fallback = rejection.retryable() ? ErrorCode.UNAVAILABLE : ErrorCode.CONFLICT;
+    ErrorCode code = rejection.problems().isEmpty() ? fallback : ErrorCode.INVALID_SPEC;
+    return new ApiException(
+        new ApiError(
+            code, rejection.message(), rejection.remedy(), rejection.problems(), Optional.empty()));
+  }
+}
