@@ -33,6 +33,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <jackson.version>2.23.0</jackson.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -208,6 +209,12 @@
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer-junit</artifactId>
+        <version>${jazzer.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
@@ -269,7 +276,8 @@
             <!-- -Dtest=NAME matches in one module only. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-XX:+UseSerialGC -Xmx1g</argLine>
+            <!-- Jazzer attaches an agent to the test JVM. -->
+            <argLine>-XX:+UseSerialGC -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -464,6 +472,32 @@
         <tests.excluded>none() &amp; any()</tests.excluded>
         <sim.seeds>10000</sim.seeds>
       </properties>
+    </profile>
+    <profile>
+      <!-- Fuzzes the test method that -Dtest selects. See CONTRIBUTING.md. -->
+      <id>fuzz</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <!-- With a small heap, an input that needs much memory is a finding. -->
+                <argLine>-XX:+UseSerialGC -Xmx256m -XX:+EnableDynamicAgentLoading</argLine>
+                <systemPropertyVariables>
+                  <JAZZER_FUZZ>1</JAZZER_FUZZ>
+                  <jazzer.hooks>true</jazzer.hooks>
+                  <jazzer.instrument>org.personalcontainers.**,com.fasterxml.jackson.**,org.yaml.**</jazzer.instrument>
+                  <!-- Jazzer applies this timeout to each input. JUnit would apply it to the whole run. -->
+                  <junit.jupiter.execution.timeout.default>20s</junit.jupiter.execution.timeout.default>
+                  <junit.jupiter.execution.timeout.mode>disabled</junit.jupiter.execution.timeout.mode>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- Builds the Debian package of a daemon (a module that declares a system user). See packaging/README.md. -->

@@ -18,8 +18,8 @@
       <artifactId>core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.personalcontainers</groupId>
-      <artifactId>fuzz</artifactId>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

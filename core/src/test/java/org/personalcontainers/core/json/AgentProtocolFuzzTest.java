@@ -1,67 +1,61 @@
 package org.personalcontainers.core.json;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.fuzz.Fuzzer;
 
 /** Fuzzes the messages between agents and managers. */
 class AgentProtocolFuzzTest {
   private static final int SAMPLES = 20;
-  private static final String[] TOKENS = {
-    "{",
-    "}",
-    "[",
-    "]",
-    "\"",
-    ":",
-    ",",
-    "null",
-    "true",
-    "1e999",
-    "\\u0000",
-    "\\ud800",
-    "\"kind\":",
-    "\"known\":",
-    "\"unknown\":\"\"",
-    "{\"kind\":\"",
-    "[[[[[[[[",
-    "P1D",
-    "PT-1S",
-    "0.0.0.0",
-    "\ufeff"
-  };
 
-  private static Fuzzer fuzz(String name, Class<?> message) {
+  private static List<byte[]> samples(Class<?> message) {
     TypeCodec codec = new CodecFactory().of(message);
     List<byte[]> samples = new ArrayList<>();
     for (long seed = 0; seed < SAMPLES; seed++) {
       String json = JsonText.compact(codec.write(ValueGenerator.edgeCases(seed).of(message)));
       samples.add(json.getBytes(StandardCharsets.UTF_8));
     }
-    return Fuzzer.of(AgentProtocolFuzzTest.class, name, DecodeException.class)
-        .samples(samples)
-        .dictionary(TOKENS);
+    return samples;
   }
 
-  @Test
-  void decodesOrRejectsObservations() {
-    fuzz("observation", Observation.class).run(AgentProtocol::readObservation);
+  private static void decodeOrReject(Runnable reader) {
+    try {
+      reader.run();
+    } catch (DecodeException e) {
+      assertFalse(e.location().isEmpty());
+    }
+  }
+
+  static List<byte[]> observations() {
+    return samples(Observation.class);
+  }
+
+  @MethodSource("observations")
+  @FuzzTest
+  void decodesOrRejectsObservations(byte[] bytes) {
+    decodeOrReject(() -> AgentProtocol.readObservation(bytes));
+  }
+
+  static List<byte[]> observeResponses() {
+    return samples(ObserveResponse.class);
   }
 
   /** The manager receives one of these for every observation. */
-  @Test
-  void decodesOrRejectsObserveResponses() {
-    fuzz("observe-response", ObserveResponse.class).run(AgentProtocol::readObserveResponse);
+  @MethodSource("observeResponses")
+  @FuzzTest
+  void decodesOrRejectsObserveResponses(byte[] bytes) {
+    decodeOrReject(() -> AgentProtocol.readObserveResponse(bytes));
   }
 
-  @Test
-  void decodesOrRejectsStepRequests() {
+  static List<byte[]> stepRequests() {
     List<byte[]> samples = new ArrayList<>();
     for (long seed = 0; seed < SAMPLES; seed++) {
       StepRequest.Known request =
@@ -75,27 +69,34 @@ class AgentProtocolFuzzTest {
               StepPayload.of(
                   (RenderedStack) ValueGenerator.edgeCases(seed).of(RenderedStack.class))));
     }
-    Fuzzer.of(AgentProtocolFuzzTest.class, "step-request", DecodeException.class)
-        .samples(samples)
-        .dictionary(TOKENS)
-        .run(
-            bytes -> {
-              if (bytes.length % 2 == 0) {
-                AgentProtocol.readRequest(bytes);
-              } else {
-                AgentProtocol.readEnvelope(bytes);
-              }
-            });
+    return samples;
   }
 
-  @Test
-  void decodesOrRejectsStepResults() {
-    fuzz("result", StepResult.class).run(AgentProtocol::readResult);
+  @MethodSource("stepRequests")
+  @FuzzTest
+  void decodesOrRejectsStepRequests(byte[] bytes) {
+    decodeOrReject(() -> AgentProtocol.readRequest(bytes));
+    decodeOrReject(() -> AgentProtocol.readEnvelope(bytes));
+  }
+
+  static List<byte[]> stepResults() {
+    return samples(StepResult.class);
+  }
+
+  @MethodSource("stepResults")
+  @FuzzTest
+  void decodesOrRejectsStepResults(byte[] bytes) {
+    decodeOrReject(() -> AgentProtocol.readResult(bytes));
+  }
+
+  static List<byte[]> ledgers() {
+    return samples(Ledger.class);
   }
 
   /** The ledger comes from the manager's own disk, but SD cards corrupt data. */
-  @Test
-  void decodesOrRejectsLedgers() {
-    fuzz("ledger", Ledger.class).run(AgentProtocol::readLedger);
+  @MethodSource("ledgers")
+  @FuzzTest
+  void decodesOrRejectsLedgers(byte[] bytes) {
+    decodeOrReject(() -> AgentProtocol.readLedger(bytes));
   }
 }

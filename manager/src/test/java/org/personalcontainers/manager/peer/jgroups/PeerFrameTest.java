@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.fuzz.Fuzzer;
 
-@Isolated("measures the heap, which all tests share")
 class PeerFrameTest {
   private static final NodeName PI2 = new NodeName("pi2");
   private static final NodeName PI3 = new NodeName("pi3");
@@ -39,26 +38,17 @@ class PeerFrameTest {
         "too large");
   }
 
-  /** Thrown for bytes that are not a frame. */
-  private static final class InvalidFrameException extends RuntimeException {
-    private static final long serialVersionUID = 1;
+  static List<byte[]> frames() {
+    return List.of(
+        new PeerFrame(PeerFrame.Kind.REQUEST, 1, new byte[20]).encode(),
+        new PeerFrame(PeerFrame.Kind.BROADCAST, 0, new byte[0]).encode());
   }
 
-  @Test
-  void fuzzesDecoder() {
-    Fuzzer.of(PeerFrameTest.class, "peer-frame", InvalidFrameException.class)
-        .samples(
-            List.of(
-                new PeerFrame(PeerFrame.Kind.REQUEST, 1, new byte[20]).encode(),
-                new PeerFrame(PeerFrame.Kind.BROADCAST, 0, new byte[0]).encode()))
-        .dictionary("?", "!", ".")
-        .run(
-            bytes ->
-                assertArrayEquals(
-                    bytes,
-                    PeerFrame.decode(bytes, 0, bytes.length)
-                        .orElseThrow(InvalidFrameException::new)
-                        .encode()));
+  @MethodSource("frames")
+  @FuzzTest
+  void fuzzesDecoder(byte[] bytes) {
+    PeerFrame.decode(bytes, 0, bytes.length)
+        .ifPresent(frame -> assertArrayEquals(bytes, frame.encode()));
   }
 
   @Test
