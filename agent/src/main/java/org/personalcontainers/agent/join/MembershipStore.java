@@ -25,7 +25,7 @@ public final class MembershipStore {
   public record StoredMembership(
       Optional<BootstrapClaim> claim, Optional<JoinAdmission> admission) {}
 
-  private static final JsonCodec<StoredMembership> CODEC = JsonCodec.of(StoredMembership.class);
+  private static final JsonCodec<StoredMembership> CODEC = JsonCodec.stored(StoredMembership.class);
   private static final StoredMembership EMPTY =
       new StoredMembership(Optional.empty(), Optional.empty());
 
@@ -121,8 +121,12 @@ public final class MembershipStore {
   public synchronized void release(Nonce nonce) {
     boolean isCurrent = stored.claim().filter(claim -> claim.nonce().equals(nonce)).isPresent();
     if (isCurrent && stored.admission().isEmpty()) {
-      // Expires the claim in memory only. After a restart, the stored claim expires with its TTL.
       claimedAt = nanoClock.getAsLong() - stored.claim().get().ttl().toNanos();
+      try {
+        save(EMPTY);
+      } catch (IOException e) {
+        // The claim has expired in memory. After a restart, the stored claim expires with its TTL.
+      }
     }
   }
 

@@ -124,6 +124,14 @@ class MembershipStoreTest {
   }
 
   @Test
+  void releasedClaimStaysReleasedAfterRestart() throws IOException {
+    assertGranted(PI1_CLAIM, membership.claim(PI1_CLAIM));
+    membership.release(PI1_CLAIM.nonce());
+    restart();
+    assertGranted(PI2_CLAIM, membership.claim(PI2_CLAIM));
+  }
+
+  @Test
   void acceptsAdmissionOnlyFromClaimant() {
     assertGranted(PI1_CLAIM, membership.claim(PI1_CLAIM));
     assertInstanceOf(
