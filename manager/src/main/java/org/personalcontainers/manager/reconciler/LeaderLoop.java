@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.reconciler;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,10 @@ final class LeaderLoop {
 
   private static final long NEVER = Long.MAX_VALUE;
 
+  /** A recovery must exceed the highest epoch, and reports the highest revision as lost. */
+  private static final Comparator<Fence> RECOVERY_ORDER =
+      Comparator.comparingLong(Fence::epoch).thenComparingLong(Fence::revision);
+
   private final ReconcilerDependencies dependencies;
   private final ReconcilerClock clock;
   private final long term;
@@ -110,7 +115,7 @@ final class LeaderLoop {
     return lastPass;
   }
 
-  /** Returns the last fence that an agent reported as higher than this manager's. */
+  /** Returns the highest fence that an agent reported as higher than this manager's. */
   Optional<Fence> higherFence() {
     return higherFence;
   }
@@ -251,9 +256,14 @@ final class LeaderLoop {
    * Otherwise another manager has become the leader.
    */
   private void handleHigherFence(NodeName node, Fence higher) {
-    higherFence = Optional.of(higher);
+    Fence highest =
+        higherFence
+            .filter(lease.fence()::isSupersededBy)
+            .filter(seen -> RECOVERY_ORDER.compare(seen, higher) > 0)
+            .orElse(higher);
+    higherFence = Optional.of(highest);
     if (lastPass.isEmpty()) {
-      recordSuperseded(higher);
+      recordSuperseded(highest);
     } else {
       stopAndRestart(
           "node %s has seen a newer leader (%s) than this one (%s)"

@@ -69,6 +69,18 @@ class SupersededLeaderTest {
   }
 
   @Test
+  void recordsHighestOfSeveralReportedFences() {
+    Fence higherEpoch = new Fence(3, 2, 4);
+    fixture.agents = ReconcilerFixture.Mode.HANG;
+    fixture.reconciler.becomeLeader(7);
+    clock.advance(10);
+    fixture.observeCalls.get(0).respond(higherEpoch);
+    fixture.observeCalls.get(1).respond(HIGHER);
+    clock.advance(10 * ReconcileTiming.LEASE_MILLIS);
+    assertEquals(Optional.of(higherEpoch), fixture.state.orElseThrow().supersededBy());
+  }
+
+  @Test
   void recordsLateReportAfterRestart() {
     fixture.becomeIdleLeader();
     fixture.agents = ReconcilerFixture.Mode.HANG;
