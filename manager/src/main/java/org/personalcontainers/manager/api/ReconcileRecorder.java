@@ -38,7 +38,7 @@ public final class ReconcileRecorder implements ReconcileListener {
 
   private final EventLog eventLog;
   private final LeadershipEvents leadership;
-  private final Map<NodeName, String> lastRetries = new TreeMap<>();
+  private final Map<NodeStep, String> lastRetries = new HashMap<>();
   private final Map<NodeStep, Integer> inFlight = new HashMap<>();
   private final Map<NodeStep, String> lastResults = new HashMap<>();
 
@@ -131,6 +131,7 @@ public final class ReconcileRecorder implements ReconcileListener {
   private synchronized void reset() {
     inFlight.clear();
     lastResults.clear();
+    lastRetries.clear();
     repeating.clear();
     deployErrors.clear();
     lastStuck.clear();
@@ -162,6 +163,7 @@ public final class ReconcileRecorder implements ReconcileListener {
     Plan plan = pass.plan();
     delays.onPlanned(pass);
     repeating.retainAll(plan.steps());
+    lastRetries.keySet().retainAll(plan.steps());
     lastStuck.keySet().retainAll(plan.steps());
     stuck.keySet().retainAll(plan.steps());
     Map<StackName, ContentHash> planned = new TreeMap<>();
@@ -334,8 +336,11 @@ public final class ReconcileRecorder implements ReconcileListener {
   /** A step that repeats with the same result in consecutive passes is recorded once. */
   private synchronized boolean isRepeated(NodeStep step, StepResult result, String message) {
     return switch (result) {
-      case StepResult.Done done -> !repeating.add(step);
-      case StepResult.Retry retry -> message.equals(lastRetries.put(step.node(), message));
+      case StepResult.Done done -> {
+        lastRetries.remove(step);
+        yield !repeating.add(step);
+      }
+      case StepResult.Retry retry -> message.equals(lastRetries.put(step, message));
       case StepResult.Blocked _, StepResult.Unsupported _ ->
           message.equals(lastStuck.put(step, message));
       case StepResult.Stale stale -> false;

@@ -56,6 +56,21 @@ class ReconcileRecorderTest {
   }
 
   @Test
+  void recordsFailureAgainWhenItRecursLater() {
+    StepResult retry = new StepResult.Retry("daemon is busy");
+    recorder.onStepResult(STEP, retry);
+    recorder.onPlanned(pass(List.of(STEP)));
+    recorder.onStepResult(STEP, retry);
+    assertEquals(1, events().size());
+    recorder.onPlanned(pass(List.of()));
+    recorder.onStepResult(STEP, retry);
+    recorder.onStepResult(STEP, new StepResult.Done());
+    recorder.onStepResult(STEP, retry);
+    String retrying = "retrying: " + DESCRIPTION + ": daemon is busy";
+    assertEquals(List.of(retrying, retrying, DESCRIPTION, retrying), events());
+  }
+
+  @Test
   void recordsStepPlannedInEveryPassOnce() throws Exception {
     for (int attempt = 0; attempt < 3; attempt++) {
       recorder.onPlanned(pass(List.of(STEP)));
