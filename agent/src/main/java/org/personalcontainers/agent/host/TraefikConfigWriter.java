@@ -31,7 +31,8 @@ final class TraefikConfigWriter {
 
   private static final String DYNAMIC_CONFIG = WATCHED + "/certificates.yml";
   private static final String SAVED_BUNDLE = "/var/lib/personal-containers/agent/ingress.json";
-  private static final JsonCodec<CertificateBundle> CODEC = JsonCodec.of(CertificateBundle.class);
+  private static final JsonCodec<CertificateBundle> CODEC =
+      JsonCodec.stored(CertificateBundle.class);
   private static final Pattern CONTENT = Pattern.compile("# ([0-9a-f]{64})\n(?s:.*)");
   private static final Pattern REFERENCED_FILE = Pattern.compile("(?:certFile|keyFile): (\\S+)");
 

@@ -11,7 +11,7 @@ import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Stores the highest fence in a small file that is replaced atomically. */
 public final class FileFenceStore implements FenceStore {
-  private static final JsonCodec<StoredFence> CODEC = JsonCodec.of(StoredFence.class);
+  private static final JsonCodec<StoredFence> CODEC = JsonCodec.stored(StoredFence.class);
 
   private final DurableFile file;
   private Optional<SignedFence> highest = Optional.empty();

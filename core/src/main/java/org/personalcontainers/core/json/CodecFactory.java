@@ -4,6 +4,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +26,20 @@ import org.personalcontainers.core.status.Fact;
  */
 final class CodecFactory {
   private final Map<Type, TypeCodec> cache = new HashMap<>();
+  private final boolean usesDefaults;
+
+  private CodecFactory(boolean usesDefaults) {
+    this.usesDefaults = usesDefaults;
+  }
+
+  /** Creates a factory for network messages. */
+  CodecFactory() {
+    this(false);
+  }
+
+  static CodecFactory forStoredState() {
+    return new CodecFactory(true);
+  }
 
   TypeCodec of(Type type) {
     TypeCodec cached = cache.get(type);
@@ -100,15 +115,31 @@ final class CodecFactory {
     List<Class<?>> types = new ArrayList<>();
     for (RecordComponent component : type.getRecordComponents()) {
       types.add(component.getType());
+      TypeCodec codec = of(component.getGenericType());
       parts.add(
           new RecordCodec.Part(
-              component.getName(), component.getAccessor(), of(component.getGenericType())));
+              component.getName(), component.getAccessor(), codec, whenMissing(component, codec)));
     }
     try {
       return new RecordCodec(
           type.getConstructor(types.toArray(Class<?>[]::new)), List.copyOf(parts));
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException(type + " must be public to be serialized", e);
+    }
+  }
+
+  private Optional<Object> whenMissing(RecordComponent component, TypeCodec codec) {
+    StoredDefault json = usesDefaults ? component.getAnnotation(StoredDefault.class) : null;
+    if (json == null) {
+      return codec.whenMissing();
+    }
+    try {
+      return Optional.of(
+          codec.read(
+              JsonText.parse(json.value().getBytes(StandardCharsets.UTF_8), JsonLimits.MESSAGE)));
+    } catch (DecodeException e) {
+      throw new IllegalStateException(
+          "invalid default of " + component.getDeclaringRecord() + "." + component.getName(), e);
     }
   }
 

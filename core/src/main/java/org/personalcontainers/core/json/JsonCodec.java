@@ -14,20 +14,25 @@ public final class JsonCodec<T> {
   private final TypeCodec codec;
   private final JsonLimits limits;
 
-  private JsonCodec(Class<T> type, JsonLimits limits) {
+  private JsonCodec(Class<T> type, JsonLimits limits, CodecFactory factory) {
     this.type = type;
-    this.codec = new CodecFactory().of(type);
+    this.codec = factory.of(type);
     this.limits = limits;
   }
 
   /** Returns a codec for messages of up to 1 MiB. */
   public static <T> JsonCodec<T> of(Class<T> type) {
-    return new JsonCodec<>(type, JsonLimits.MESSAGE);
+    return new JsonCodec<>(type, JsonLimits.MESSAGE, new CodecFactory());
   }
 
   /** Returns a codec for cluster state or node status of up to 8 MiB. */
   public static <T> JsonCodec<T> large(Class<T> type) {
-    return new JsonCodec<>(type, JsonLimits.CLUSTER);
+    return new JsonCodec<>(type, JsonLimits.CLUSTER, new CodecFactory());
+  }
+
+  /** Returns a codec for documents and state files, which applies {@link StoredDefault}. */
+  public static <T> JsonCodec<T> stored(Class<T> type) {
+    return new JsonCodec<>(type, JsonLimits.CLUSTER, CodecFactory.forStoredState());
   }
 
   /** Encodes a value. Equal values produce identical bytes. */

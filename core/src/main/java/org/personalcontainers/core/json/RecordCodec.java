@@ -6,11 +6,12 @@ import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Encodes a record as an object with one field per component. Unknown fields are ignored. */
 record RecordCodec(Constructor<?> constructor, List<Part> parts) implements TypeCodec {
-  record Part(String name, Method accessor, TypeCodec codec) {}
+  record Part(String name, Method accessor, TypeCodec codec, Optional<Object> whenMissing) {}
 
   private static final int MAX_NAME = 40;
 
@@ -50,9 +51,7 @@ record RecordCodec(Constructor<?> constructor, List<Part> parts) implements Type
     try {
       JsonValue json = fields.get(part.name());
       return json == null
-          ? part.codec()
-              .whenMissing()
-              .orElseThrow(() -> new DecodeException("", "missing required field"))
+          ? part.whenMissing().orElseThrow(() -> new DecodeException("", "missing required field"))
           : part.codec().read(json);
     } catch (DecodeException e) {
       throw e.withPathPrefix("." + part.name());

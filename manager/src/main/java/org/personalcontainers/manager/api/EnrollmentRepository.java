@@ -36,7 +36,7 @@ public final class EnrollmentRepository {
   private static final String KIND = "enrollment";
   private static final int MAX_PENDING = 32;
   private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
-  private static final JsonCodec<StoredEnrollment> CODEC = JsonCodec.of(StoredEnrollment.class);
+  private static final JsonCodec<StoredEnrollment> CODEC = JsonCodec.stored(StoredEnrollment.class);
 
   /** The stored form of an enrollment. */
   public record StoredEnrollment(
@@ -104,6 +104,8 @@ public final class EnrollmentRepository {
           throw leader
               .map(member -> notLeader(member.node()))
               .orElseGet(() -> ApiException.noLeader("the cluster has no leader", "try again"));
+      case StoreResult.Incompatible(String reason) ->
+          throw ApiException.unavailable(reason, "try again afterwards");
       case StoreResult.TooLarge(String reason) ->
           throw ApiException.conflict(reason, "remove unused stacks or secrets to free space");
       case StoreResult.Unknown(String reason) ->

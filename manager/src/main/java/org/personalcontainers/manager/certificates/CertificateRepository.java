@@ -24,10 +24,10 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
   private static final String ORDER = "certificate-order";
   private static final String WILDCARD_PLACEHOLDER = "ALL";
   private static final JsonCodec<AcmeAccountRecord> ACCOUNTS =
-      JsonCodec.of(AcmeAccountRecord.class);
+      JsonCodec.stored(AcmeAccountRecord.class);
   private static final JsonCodec<CertificateRecord> CERTIFICATES =
-      JsonCodec.of(CertificateRecord.class);
-  private static final JsonCodec<AcmeOrderRecord> ORDERS = JsonCodec.of(AcmeOrderRecord.class);
+      JsonCodec.stored(CertificateRecord.class);
+  private static final JsonCodec<AcmeOrderRecord> ORDERS = JsonCodec.stored(AcmeOrderRecord.class);
 
   /** Returns the account at the given ACME server. */
   Optional<AcmeAccountRecord> account(URI directory) {

@@ -20,7 +20,7 @@ import org.personalcontainers.transport.disk.DurableFile;
  * log, snapshots, exports or backups. Thread-safe.
  */
 public final class EncryptionKeyring {
-  public static final JsonCodec<Keys> CODEC = JsonCodec.of(Keys.class);
+  public static final JsonCodec<Keys> CODEC = JsonCodec.stored(Keys.class);
   private static final int MAX_KEYS = 64;
 
   private final DurableFile file;

@@ -16,7 +16,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  */
 public record EncryptionMarker(EncryptionKeyId key) {
   static final DocumentName NAME = new DocumentName("vault");
-  private static final JsonCodec<EncryptionMarker> CODEC = JsonCodec.of(EncryptionMarker.class);
+  private static final JsonCodec<EncryptionMarker> CODEC = JsonCodec.stored(EncryptionMarker.class);
 
   static EncryptionMarker of(DataEncryptionKey key) {
     return new EncryptionMarker(key.id());

@@ -32,7 +32,7 @@ public final class EventRepository {
   private static final int MAX_SEGMENT_EVENTS = 1_000;
 
   private static final String KIND = "events";
-  private static final JsonCodec<Segment> CODEC = JsonCodec.of(Segment.class);
+  private static final JsonCodec<Segment> CODEC = JsonCodec.stored(Segment.class);
 
   private List<StoredSegment> segments = List.of();
 

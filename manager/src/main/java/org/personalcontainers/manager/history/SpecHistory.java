@@ -25,7 +25,7 @@ public record SpecHistory(SortedMap<DocumentName, StoredDocument> documents) {
   private static final String KIND = "history";
   private static final int MAX_REVISIONS = 100;
   private static final JsonCodec<RevisionList.Revision> CODEC =
-      JsonCodec.of(RevisionList.Revision.class);
+      JsonCodec.stored(RevisionList.Revision.class);
 
   public Optional<RevisionList.Revision> find(long revision) {
     if (revision < 1) {

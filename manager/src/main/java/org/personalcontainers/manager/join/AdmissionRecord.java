@@ -23,7 +23,7 @@ import org.personalcontainers.transport.join.Nonce;
 public record AdmissionRecord(
     JoiningNode node, NodePublicKey key, String by, Instant at, Optional<Nonce> claim) {
   static final String KIND = "admission";
-  private static final JsonCodec<AdmissionRecord> CODEC = JsonCodec.of(AdmissionRecord.class);
+  private static final JsonCodec<AdmissionRecord> CODEC = JsonCodec.stored(AdmissionRecord.class);
 
   static Optional<AdmissionRecord> of(SortedMap<DocumentName, StoredDocument> all, NodeName node) {
     return Optional.ofNullable(all.get(name(node))).map(AdmissionRecord::read);

@@ -183,6 +183,8 @@ public final class Bootstrapper {
       case StoreResult.Committed _, StoreResult.Conflict _ -> admitAll(store.state().orElseThrow());
       case StoreResult.NotLeader(var leader) ->
           retryableFailure("this manager is not the leader yet", "try again in a few seconds");
+      case StoreResult.Incompatible(String reason) ->
+          permanentFailure(reason, "run the command again afterwards");
       case StoreResult.TooLarge(String reason) ->
           permanentFailure(reason, "bootstrap with fewer nodes");
       case StoreResult.Unknown(String reason) -> {

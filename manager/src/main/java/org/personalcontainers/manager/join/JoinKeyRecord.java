@@ -32,7 +32,7 @@ public record JoinKeyRecord(
   /** A clock that shows an earlier time than this has not been set since boot. */
   static final Instant BUILD_DATE = Instant.parse("2026-11-01T00:00:00Z");
 
-  private static final JsonCodec<JoinKeyRecord> CODEC = JsonCodec.of(JoinKeyRecord.class);
+  private static final JsonCodec<JoinKeyRecord> CODEC = JsonCodec.stored(JoinKeyRecord.class);
 
   /** Whether an operator has revoked the key. */
   public enum KeyStatus {

@@ -10,6 +10,7 @@ import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.StateSchema;
 import org.personalcontainers.manager.store.StoreResult;
 
 /**
@@ -44,7 +45,7 @@ final class OutdatedLeaderHandover {
   private boolean canReadState() {
     try {
       Optional<ClusterState> _ = ClusterStateDocument.of(store());
-      return true;
+      return !StateSchema.CURRENT.isOlderThan(store());
     } catch (DecodeException e) {
       return false;
     }
@@ -61,7 +62,9 @@ final class OutdatedLeaderHandover {
    * reads the latest state.
    */
   private boolean tryStepDown(long term) {
-    if (!(store().confirmLeadership(term) instanceof StoreResult.Committed) || canReadState()) {
+    StoreResult round = store().confirmLeadership(term);
+    if (!(round instanceof StoreResult.Committed || round instanceof StoreResult.Incompatible)
+        || canReadState()) {
       return false;
     }
     StoreResult result = store().remove(services.self());

@@ -12,7 +12,7 @@ import org.personalcontainers.manager.store.StoredDocument;
 public final class ClusterStateDocument {
   public static final DocumentName NAME = new DocumentName("cluster");
 
-  private static final JsonCodec<ClusterState> CODEC = JsonCodec.large(ClusterState.class);
+  private static final JsonCodec<ClusterState> CODEC = JsonCodec.stored(ClusterState.class);
 
   private ClusterStateDocument() {}
 

@@ -118,7 +118,10 @@ public final class RaftStateStore implements StateStore {
       Consumer<CommitResult> onFailure) {
     switch (result) {
       case StoreResult.Committed committed -> onCommitted.accept(committed);
-      case StoreResult.Conflict _, StoreResult.NotLeader _, StoreResult.TooLarge _ ->
+      case StoreResult.Conflict _,
+          StoreResult.NotLeader _,
+          StoreResult.TooLarge _,
+          StoreResult.Incompatible _ ->
           onFailure.accept(new CommitResult.Rejected(result.describe()));
       case StoreResult.Unknown(String reason) -> onFailure.accept(new CommitResult.Unknown(reason));
     }

@@ -164,8 +164,9 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
 
   @Override
   public CommitResult change(StateChangeRequest change) throws InterruptedException {
-    return runtime.isPresent()
-        ? runtime.get().cluster().change(change)
+    Optional<ClusterRuntime> running = runtime;
+    return running.isPresent()
+        ? running.get().cluster().change(change)
         : new CommitResult.Rejected("the manager on this node is not part of a cluster");
   }
 
@@ -284,8 +285,9 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
 
   @Override
   public void awaitChange(long lastSeen, Duration timeout) throws InterruptedException {
-    if (runtime.isPresent()) {
-      runtime.get().cluster().awaitChange(lastSeen, timeout);
+    Optional<ClusterRuntime> running = runtime;
+    if (running.isPresent()) {
+      running.get().cluster().awaitChange(lastSeen, timeout);
     }
   }
 

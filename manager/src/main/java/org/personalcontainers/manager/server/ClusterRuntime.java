@@ -26,7 +26,9 @@ import org.personalcontainers.manager.planner.Planner;
 import org.personalcontainers.manager.reconciler.Stopwatch;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.StateSchema;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.store.VersionedStore;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
 /** The services that a manager runs once it has a store. */
@@ -66,7 +68,14 @@ final class ClusterRuntime implements AutoCloseable {
       Observers observers,
       Remotes remotes) {
     this.opened = opened;
-    DocumentStore store = opened.store();
+    DocumentStore store =
+        new VersionedStore(
+            opened.store(),
+            StateSchema.CURRENT,
+            message ->
+                observers
+                    .eventLog()
+                    .record(EventType.STATE_MIGRATED, EventSubject.CLUSTER, message));
     ReconcileCounters metrics = observers.metrics();
     this.peers =
         PeerService.start(

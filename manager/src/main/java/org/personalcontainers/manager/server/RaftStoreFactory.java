@@ -30,7 +30,7 @@ import org.personalcontainers.manager.store.atomix.TlsRaftTransport;
 /** Creates this manager's Raft store, or reopens the one on disk. */
 final class RaftStoreFactory {
   private static final JsonCodec<RaftGroupFile> GROUP_FILE_CODEC =
-      JsonCodec.of(RaftGroupFile.class);
+      JsonCodec.stored(RaftGroupFile.class);
   private static final int GROUP_NAME_BYTES = 16;
 
   /** The size of a full store with two snapshots, its log and the exported documents. */

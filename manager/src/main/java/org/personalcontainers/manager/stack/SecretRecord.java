@@ -23,7 +23,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  */
 public record SecretRecord(String value, String salt, Instant at, String by, int version) {
   static final String KIND = "secret";
-  private static final JsonCodec<SecretRecord> CODEC = JsonCodec.of(SecretRecord.class);
+  private static final JsonCodec<SecretRecord> CODEC = JsonCodec.stored(SecretRecord.class);
   private static final int SALT_BYTES = 16;
 
   /** Creates the first version. */

@@ -49,7 +49,7 @@ public record StackRevision(
     SpecStackSettings specSettings,
     Optional<Integer> rollbackPosition) {
   static final String KIND = "stack";
-  private static final JsonCodec<StackRevision> CODEC = JsonCodec.of(StackRevision.class);
+  private static final JsonCodec<StackRevision> CODEC = JsonCodec.stored(StackRevision.class);
 
   public StackRevision {
     services = SortedCopies.copy(services);

@@ -26,6 +26,9 @@ public sealed interface StoreResult {
   /** Nothing was written, because a size limit would be exceeded. */
   record TooLarge(String reason) implements StoreResult {}
 
+  /** Nothing was written, because the store has a schema version that this manager cannot use. */
+  record Incompatible(String reason) implements StoreResult {}
+
   /** The change may have been written, or may still be. Read the state again before retrying. */
   record Unknown(String reason) implements StoreResult {}
 
@@ -39,6 +42,7 @@ public sealed interface StoreResult {
       case NotLeader(var leader) ->
           leader.map(id -> id.node() + " is the leader").orElse("this manager is not the leader");
       case TooLarge(String reason) -> reason;
+      case Incompatible(String reason) -> reason;
       case Unknown(String reason) -> reason;
     };
   }

@@ -22,6 +22,7 @@ import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.reconciler.Stopwatch;
 import org.personalcontainers.manager.store.DocumentContent;
+import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.InMemoryRaftGroup;
@@ -104,6 +105,19 @@ final class OutdatedLeaderHandoverTest {
     assertFalse(isLeader());
     assertEquals(2, store.members().size());
     assertTrue(events.getFirst().startsWith("pi1 manager is too old"), events.toString());
+  }
+
+  @Test
+  void stepsDownWhenSchemaVersionIsNewer() {
+    joinSecond();
+    commit(CURRENT_FORMAT);
+    commit(
+        new DocumentWrite.Put(
+            new DocumentName("schema"),
+            DocumentWrite.ABSENT,
+            DocumentContent.of("{\"version\":999}")));
+    attempt();
+    assertFalse(isLeader());
   }
 
   @Test

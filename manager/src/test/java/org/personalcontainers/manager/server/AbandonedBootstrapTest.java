@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -116,7 +115,7 @@ final class AbandonedBootstrapTest {
     try (ClusterLifecycle lifecycle = manager.start()) {
       eventually("it is the leader again", () -> staysLeaderWhenInvited(lifecycle));
       assertTrue(staysLeaderWhenInvited(lifecycle));
-      assertEquals(Set.of(WRITE.name()), lifecycle.documents().keySet());
+      assertTrue(lifecycle.documents().containsKey(new DocumentName("document")));
     }
   }
 

@@ -22,6 +22,7 @@ final class SingleManagerFixture {
   static final NodeName PI1 = new NodeName("pi1");
   private static final AtomicInteger MANAGERS = new AtomicInteger();
 
+  private final EventLog eventLog = new EventLog(PI1, InstantSource.system());
   private final Path directory;
   private final IpAddress localAddress;
   private final ManagerPaths paths;
@@ -83,8 +84,11 @@ final class SingleManagerFixture {
             request -> new AcmeResponse.Inconclusive("no ACME server in this test")));
   }
 
-  private static ClusterRuntime.Observers observers() {
-    EventLog eventLog = new EventLog(PI1, InstantSource.system());
+  EventLog eventLog() {
+    return eventLog;
+  }
+
+  private ClusterRuntime.Observers observers() {
     ReconcileRecorder recorder = new ReconcileRecorder(eventLog);
     return new ClusterRuntime.Observers(
         recorder, new ReconcileCounters(recorder), Stopwatch.NOOP, eventLog, line -> {});

@@ -31,7 +31,7 @@ final class DocumentExporter implements AutoCloseable {
 
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
   private static final String EXTENSION = ".json";
-  private static final JsonCodec<ExportIndex> CODEC = JsonCodec.large(ExportIndex.class);
+  private static final JsonCodec<ExportIndex> CODEC = JsonCodec.stored(ExportIndex.class);
 
   /** The position in the log that was exported, and the revision of each document. */
   public record ExportIndex(long index, long term, SortedMap<String, Long> documents) {}

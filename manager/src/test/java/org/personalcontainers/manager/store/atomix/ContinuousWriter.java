@@ -89,7 +89,8 @@ final class ContinuousWriter implements AutoCloseable {
       case StoreResult.Committed(long index) -> acknowledge(index);
       case StoreResult.Conflict conflict -> reloadCounter(store, term);
       case StoreResult.NotLeader notLeader -> {}
-      case StoreResult.TooLarge full -> throw new IllegalStateException(full.reason());
+      case StoreResult.TooLarge _, StoreResult.Incompatible _ ->
+          throw new IllegalStateException(result.describe());
       case StoreResult.Unknown unknownOutcome -> unknown.incrementAndGet();
     }
     return result instanceof StoreResult.Committed;

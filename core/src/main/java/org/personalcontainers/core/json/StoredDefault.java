@@ -1,0 +1,17 @@
+package org.personalcontainers.core.json;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * The value of a record component in stored state that was written before the component existed.
+ * Only {@link JsonCodec#stored} uses it; in a network message, the field is still required.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface StoredDefault {
+  /** The value as JSON, such as {@code "false"}, {@code "[]"} or {@code "\"PT30S\""}. */
+  String value();
+}
