@@ -62,6 +62,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.gluster.host.LocalCommandRunner;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
@@ -200,6 +201,7 @@ final class Agent implements AutoCloseable {
    * @param restart exits this process so that systemd starts a new one
    */
   static Agent start(AgentPaths paths, Consumer<String> log, Runnable restart) throws IOException {
+    RefusalLog.PROCESS.logTo(log);
     Agent agent = new Agent(paths, log, restart);
     Thread.ofVirtual().name("status-poller").start(agent.poller::run);
     Thread.ofVirtual().name("docker-events").start(agent.eventWatcher()::run);

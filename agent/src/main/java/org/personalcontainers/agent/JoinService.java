@@ -17,6 +17,7 @@ import org.personalcontainers.agent.join.LocalJoinEndpoints;
 import org.personalcontainers.agent.join.MembershipState;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.StatusSnapshot;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -249,7 +250,10 @@ final class JoinService implements AutoCloseable {
       SortedMap<String, RequestHandler> handlers, ServerRequest request)
       throws InterruptedException {
     return Optional.ofNullable(handlers.get(routeKey(request)))
-        .orElse(_ -> ServerResponse.text(404, "no such endpoint: " + routeKey(request)))
+        .orElse(
+            _ ->
+                ServerResponse.error(
+                    ErrorCode.UNKNOWN_ENDPOINT, "no such endpoint: " + routeKey(request)))
         .handle(request);
   }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -59,6 +60,7 @@ record ManagerMembershipProxy(ManagerUnit unit, Path socket) implements RequestH
   }
 
   private static ServerResponse unreachable(IOException e) {
-    return ServerResponse.text(503, "the manager on this node is unreachable: " + e.getMessage());
+    return ServerResponse.error(
+        ErrorCode.UNAVAILABLE, "the manager on this node is unreachable: " + e.getMessage());
   }
 }

@@ -1,12 +1,27 @@
 package org.personalcontainers.cli;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.StandardProtocolFamily;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpRequest;
+import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
+import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
+import org.apache.hc.core5.http.impl.io.DefaultHttpRequestParser;
+import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
@@ -15,10 +30,6 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.transport.http.BoundedHttpServer;
-import org.personalcontainers.transport.http.ServerLimits;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
 
 /**
  * A stub manager for the AOT training run. It reports one stack as running and every other stack as
@@ -30,27 +41,56 @@ final class AotTrainingManagerApi implements AutoCloseable {
   private static final ContentHash CONTENT = ContentHash.of(new byte[0]);
   private static final ServiceName WEB = new ServiceName("web");
 
-  private final BoundedHttpServer server;
+  private final Path socket;
+  private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
 
   AotTrainingManagerApi(Path directory) throws IOException {
-    this.server =
-        BoundedHttpServer.unix(
-            directory.resolve("manager.sock"),
-            PosixFilePermissions.fromString("rw-------"),
-            ServerLimits.forDaemon(),
-            AotTrainingManagerApi::handle);
+    this.socket = directory.resolve("manager.sock");
+    server.bind(UnixDomainSocketAddress.of(socket));
+    Thread.ofPlatform().daemon().start(this::accept);
   }
 
-  private static ServerResponse handle(ServerRequest request) {
-    if (request.path().equals("/v1/stacks")) {
-      return ServerResponse.json(JsonCodec.of(StackList.class).write(stacks()));
+  private void accept() {
+    while (server.isOpen()) {
+      try {
+        SocketChannel client = server.accept();
+        Thread.ofPlatform().daemon().start(() -> serve(client));
+      } catch (IOException e) {
+        // The server is closed.
+      }
     }
-    if (request.path().endsWith("/source")) {
+  }
+
+  /** Uses HttpCore's parser, because the CLI does not ship Jetty. */
+  private static void serve(SocketChannel client) {
+    InputStream in = Channels.newInputStream(client);
+    OutputStream out = Channels.newOutputStream(client);
+    SessionInputBufferImpl buffer = new SessionInputBufferImpl(4096);
+    DefaultHttpRequestParser parser = new DefaultHttpRequestParser();
+    try (client) {
+      for (HttpRequest request; (request = parser.parse(buffer, in)) != null; ) {
+        long length = DefaultContentLengthStrategy.INSTANCE.determineLength(request);
+        new ContentLengthInputStream(buffer, in, Math.max(0, length)).close();
+        byte[] body = respond(URI.create(request.getPath()).getPath());
+        String head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: ";
+        out.write((head + body.length + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+        out.write(body);
+      }
+    } catch (IOException | HttpException e) {
+      // The command has disconnected.
+    }
+  }
+
+  private static byte[] respond(String path) {
+    if (path.equals("/v1/stacks")) {
+      return JsonCodec.of(StackList.class).write(stacks());
+    }
+    if (path.endsWith("/source")) {
       StackSource empty = new StackSource("", "", new TreeMap<>());
-      return ServerResponse.json(JsonCodec.of(StackSource.class).write(empty));
+      return JsonCodec.of(StackSource.class).write(empty);
     }
-    StackName name = new StackName(request.path().substring("/v1/stacks/".length()));
-    return ServerResponse.json(JsonCodec.of(DeployStackResult.class).write(change(name)));
+    StackName name = new StackName(path.substring("/v1/stacks/".length()));
+    return JsonCodec.of(DeployStackResult.class).write(change(name));
   }
 
   private static StackList stacks() {
@@ -77,5 +117,6 @@ final class AotTrainingManagerApi implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
+    Files.deleteIfExists(socket);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.node.Observation;
@@ -87,7 +88,7 @@ final class StubAgent implements AutoCloseable {
       case "/v1/admissions" -> handleAdmission(request);
       case "/v1/observation" -> handleObserve(request);
       case "/v1/steps" -> handleStep();
-      default -> ServerResponse.text(404, "not supported by the stub agent");
+      default -> ServerResponse.error(ErrorCode.NOT_FOUND, "not supported by the stub agent");
     };
   }
 

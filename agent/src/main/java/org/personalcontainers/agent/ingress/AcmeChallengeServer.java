@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.cert.ChallengeToken;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -90,7 +91,7 @@ public final class AcmeChallengeServer implements RequestHandler, AutoCloseable 
   }
 
   private static ServerResponse notFound() {
-    return ServerResponse.text(404, "unknown challenge token");
+    return ServerResponse.error(ErrorCode.NOT_FOUND, "unknown challenge token");
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.agent.jobs.MonotonicClock;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -103,13 +104,13 @@ public final class DockerSocketProxy implements RequestHandler {
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     if (!request.method().equals("GET")) {
-      return errorResponse(403, "only GET requests are allowed");
+      return ServerResponse.error(ErrorCode.FORBIDDEN, "only GET requests are allowed");
     }
     Matcher path = PATH.matcher(request.path());
     try {
       return path.matches() ? route(path.group(1), request) : notFound();
     } catch (IllegalArgumentException e) {
-      return errorResponse(400, String.valueOf(e.getMessage()));
+      return ServerResponse.error(ErrorCode.BAD_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 
@@ -139,7 +140,7 @@ public final class DockerSocketProxy implements RequestHandler {
     Fact<RoutingSnapshot> snapshot = snapshots.forNewPass();
     return passes.tryStart()
         ? list(snapshot, RoutingSnapshot::services, service -> true)
-        : errorResponse(503, "the agent on this node is shutting down");
+        : ServerResponse.error(ErrorCode.UNAVAILABLE, "the agent on this node is shutting down");
   }
 
   private static void checkNoFilters(ServerRequest request) {
@@ -173,7 +174,8 @@ public final class DockerSocketProxy implements RequestHandler {
     return switch (snapshot) {
       case Fact.Known<RoutingSnapshot>(RoutingSnapshot current) ->
           json(selector.apply(current).stream().filter(filter).toList());
-      case Fact.Unknown<RoutingSnapshot>(String reason) -> errorResponse(503, reason);
+      case Fact.Unknown<RoutingSnapshot>(String reason) ->
+          ServerResponse.error(ErrorCode.UNAVAILABLE, reason);
     };
   }
 
@@ -184,18 +186,13 @@ public final class DockerSocketProxy implements RequestHandler {
   private static ServerResponse json(JsonNode content) {
     byte[] body = bytes(content);
     return body.length > MAX_BYTES
-        ? errorResponse(503, "the response exceeds the size limit")
+        ? ServerResponse.error(ErrorCode.UNAVAILABLE, "the response exceeds the size limit")
         : ServerResponse.json(body);
   }
 
+  /** Like an error from Docker, an API error has a "message" field, which Traefik logs. */
   private static ServerResponse notFound() {
-    return errorResponse(404, "page not found");
-  }
-
-  /** Returns an error in Docker's format, which Traefik logs. */
-  private static ServerResponse errorResponse(int status, String message) {
-    return ServerResponse.json(
-        status, bytes(JsonNodeFactory.instance.objectNode().put("message", message)));
+    return ServerResponse.error(ErrorCode.NOT_FOUND, "page not found");
   }
 
   private static byte[] bytes(JsonNode content) {

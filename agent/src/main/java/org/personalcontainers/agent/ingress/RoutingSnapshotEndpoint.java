@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import org.personalcontainers.agent.jobs.MonotonicClock;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -50,11 +51,12 @@ public final class RoutingSnapshotEndpoint implements RequestHandler {
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     return switch (names.get()) {
-      case Fact.Unknown<Set<String>>(String reason) -> ServerResponse.text(503, reason);
+      case Fact.Unknown<Set<String>>(String reason) ->
+          ServerResponse.error(ErrorCode.UNAVAILABLE, reason);
       case Fact.Known<Set<String>>(Set<String> nodeNames) ->
           isSwarmNode(nodeNames, request.peer())
               ? snapshotResponse()
-              : ServerResponse.text(403, "the client is not a node of this swarm");
+              : ServerResponse.error(ErrorCode.FORBIDDEN, "the client is not a node of this swarm");
     };
   }
 
@@ -64,7 +66,8 @@ public final class RoutingSnapshotEndpoint implements RequestHandler {
 
   private ServerResponse snapshotResponse() throws InterruptedException {
     return switch (snapshot.get()) {
-      case Fact.Unknown<RoutingSnapshot>(String reason) -> ServerResponse.text(503, reason);
+      case Fact.Unknown<RoutingSnapshot>(String reason) ->
+          ServerResponse.error(ErrorCode.UNAVAILABLE, reason);
       case Fact.Known<RoutingSnapshot>(RoutingSnapshot snapshot) -> snapshotResponse(snapshot);
     };
   }
@@ -73,7 +76,7 @@ public final class RoutingSnapshotEndpoint implements RequestHandler {
     try {
       return ServerResponse.json(RoutingSnapshotCodec.write(snapshot));
     } catch (IOException e) {
-      return ServerResponse.text(503, String.valueOf(e.getMessage()));
+      return ServerResponse.error(ErrorCode.UNAVAILABLE, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.join;
 
+import java.util.Optional;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
@@ -9,10 +10,10 @@ import org.personalcontainers.transport.join.JoinTranscript;
 /** Decides on join requests. Implementations are thread-safe. */
 interface AdmissionPolicy {
   /**
-   * Returns the server's proof of the join key, or an indistinguishable random value if the key is
-   * unknown. Blocks for a few seconds at most.
+   * Returns the server's proof of the join key, or empty if the key is unknown. Blocks for a few
+   * seconds at most.
    */
-  JoinProof prove(JoinHello hello, JoinTranscript transcript) throws InterruptedException;
+  Optional<JoinProof> prove(JoinHello hello, JoinTranscript transcript) throws InterruptedException;
 
   /** Verifies the client's proof, then decides. May block for half a minute. */
   JoinDecision decide(JoinPoll poll, JoinTranscript transcript) throws InterruptedException;

@@ -2,8 +2,8 @@ package org.personalcontainers.agent.join;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
@@ -14,7 +14,6 @@ import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
 import org.personalcontainers.transport.join.JoinProof;
 import org.personalcontainers.transport.join.JoinTranscript;
-import org.personalcontainers.transport.join.Nonce;
 
 /**
  * The admission policy of a cluster member: forwards join requests to the local manager, which has
@@ -23,8 +22,7 @@ import org.personalcontainers.transport.join.Nonce;
  *
  * @param manager creates a client for each forwarded request
  */
-record ForwardingAdmission(Supplier<BoundedHttpClient> manager, RandomGenerator random)
-    implements AdmissionPolicy {
+record ForwardingAdmission(Supplier<BoundedHttpClient> manager) implements AdmissionPolicy {
   static final String HELLO_PATH = "/v1/join-requests/hello";
   static final String POLL_PATH = "/v1/join-requests/poll";
 
@@ -32,19 +30,18 @@ record ForwardingAdmission(Supplier<BoundedHttpClient> manager, RandomGenerator 
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(35);
 
   @Override
-  public JoinProof prove(JoinHello hello, JoinTranscript transcript) {
+  public Optional<JoinProof> prove(JoinHello hello, JoinTranscript transcript) {
     try {
-      return new JoinProof(
+      return Optional.of(
           JoinCodecs.CHALLENGE
               .read(
                   call(
                       HELLO_PATH,
                       JoinCodecs.FORWARDED_HELLO.write(new ForwardedJoin.Hello(hello, transcript)),
                       HELLO_TIMEOUT))
-              .proof()
-              .value());
+              .proof());
     } catch (IOException | DecodeException e) {
-      return new JoinProof(Nonce.generate(random).value());
+      return Optional.empty();
     }
   }
 

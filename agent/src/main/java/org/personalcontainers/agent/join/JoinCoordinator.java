@@ -178,8 +178,8 @@ public final class JoinCoordinator implements AutoCloseable {
   private AdmissionPolicy admissionPolicy() {
     boolean member = membership.state() instanceof MembershipState.Member;
     return member || joinFile.isEmpty()
-        ? new ForwardingAdmission(() -> BoundedHttpClient.unix(config.manager()), random)
-        : new PreBootstrapAdmission(joinFile.get(), pendingNodes, random, POLL_TIMEOUT);
+        ? new ForwardingAdmission(() -> BoundedHttpClient.unix(config.manager()))
+        : new PreBootstrapAdmission(joinFile.get(), pendingNodes, POLL_TIMEOUT);
   }
 
   /** Returns the endpoints for the agent's Unix socket. */

@@ -2,6 +2,7 @@ package org.personalcontainers.agent.join;
 
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
@@ -11,6 +12,7 @@ import org.personalcontainers.transport.join.JoinChallenge;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
+import org.personalcontainers.transport.join.JoinProof;
 import org.personalcontainers.transport.join.JoinTranscript;
 import org.personalcontainers.transport.join.NodePublicKey;
 import org.personalcontainers.transport.join.Nonce;
@@ -28,6 +30,7 @@ public final class JoinServer {
   private final byte[] secret = new byte[32];
   private final NodePublicKey ownKey;
   private final Supplier<AdmissionPolicy> policy;
+  private final RandomGenerator random;
 
   /**
    * Creates a server.
@@ -37,13 +40,25 @@ public final class JoinServer {
   JoinServer(NodePublicKey ownKey, Supplier<AdmissionPolicy> policy, RandomGenerator random) {
     this.ownKey = ownKey;
     this.policy = policy;
+    this.random = random;
     random.nextBytes(secret);
   }
 
-  JoinChallenge challenge(JoinHello hello, NodePublicKey clientKey, TlsChannelBinding exporter)
+  /**
+   * For an unknown key, the challenge has a random value that looks like a proof.
+   *
+   * @param onUnknownKey called in that case, because the client will not send a poll
+   */
+  JoinChallenge challenge(
+      JoinHello hello, NodePublicKey clientKey, TlsChannelBinding exporter, Runnable onUnknownKey)
       throws InterruptedException {
     JoinTranscript transcript = transcript(hello, clientKey, exporter);
-    return new JoinChallenge(transcript.serverNonce(), policy.get().prove(hello, transcript));
+    JoinProof decoy = new JoinProof(Nonce.generate(random).value());
+    Optional<JoinProof> proof = policy.get().prove(hello, transcript);
+    if (proof.isEmpty()) {
+      onUnknownKey.run();
+    }
+    return new JoinChallenge(transcript.serverNonce(), proof.orElse(decoy));
   }
 
   JoinDecision poll(JoinPoll poll, NodePublicKey clientKey, TlsChannelBinding exporter)

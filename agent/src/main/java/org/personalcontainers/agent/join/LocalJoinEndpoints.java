@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AgentAddress;
@@ -212,7 +213,7 @@ public final class LocalJoinEndpoints {
   }
 
   private static ServerResponse badRequest(DecodeException e) {
-    return ServerResponse.text(400, "invalid request body: " + e.getMessage());
+    return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid request body: " + e.getMessage());
   }
 
   private ServerResponse admit(ServerRequest request) {

@@ -1,7 +1,7 @@
 package org.personalcontainers.agent.join;
 
 import java.time.Duration;
-import java.util.random.RandomGenerator;
+import java.util.Optional;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
@@ -9,19 +9,17 @@ import org.personalcontainers.transport.join.JoinPoll;
 import org.personalcontainers.transport.join.JoinProof;
 import org.personalcontainers.transport.join.JoinSide;
 import org.personalcontainers.transport.join.JoinTranscript;
-import org.personalcontainers.transport.join.Nonce;
 
 /**
  * The admission policy before a cluster exists: nodes with the same join.yml become pending, and
  * none is admitted.
  */
-record PreBootstrapAdmission(
-    JoinFile joinFile, PendingNodes pendingNodes, RandomGenerator random, Duration pollTimeout)
+record PreBootstrapAdmission(JoinFile joinFile, PendingNodes pendingNodes, Duration pollTimeout)
     implements AdmissionPolicy {
   @Override
-  public JoinProof prove(JoinHello hello, JoinTranscript transcript) {
+  public Optional<JoinProof> prove(JoinHello hello, JoinTranscript transcript) {
     JoinProof proof = transcript.proof(joinFile.key(), JoinSide.SERVER);
-    return matchesJoinFile(hello) ? proof : new JoinProof(Nonce.generate(random).value());
+    return matchesJoinFile(hello) ? Optional.of(proof) : Optional.empty();
   }
 
   private boolean matchesJoinFile(JoinHello hello) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import org.personalcontainers.agent.logs.LogBuffer.OverflowPolicy;
 import org.personalcontainers.agent.logs.LogQuery.TaskSelection;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackLogs.Line;
 import org.personalcontainers.core.compose.ServiceName;
@@ -53,9 +54,9 @@ public final class LogEndpoint implements RequestHandler {
       return ServerResponse.json(
           CODEC.write(read(LogQuery.parse(request.query(), clock.instant()))));
     } catch (IllegalArgumentException e) {
-      return ServerResponse.text(400, String.valueOf(e.getMessage()));
+      return ServerResponse.error(ErrorCode.BAD_REQUEST, String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      return ServerResponse.text(503, String.valueOf(e.getMessage()));
+      return ServerResponse.error(ErrorCode.UNAVAILABLE, String.valueOf(e.getMessage()));
     }
   }
 

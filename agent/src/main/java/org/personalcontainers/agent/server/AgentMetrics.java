@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.personalcontainers.agent.jobs.JobScheduler;
 import org.personalcontainers.agent.status.StatusPoller;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -44,6 +45,12 @@ public final class AgentMetrics implements RequestHandler {
                 PREFIX + "steps", metrics.recorder, recorder -> recorder.count(outcome))
             .tag("outcome", outcome.label())
             .description("Completed steps, by outcome")
+            .register(meters);
+      }
+      for (RefusalLog.Reason reason : RefusalLog.Reason.values()) {
+        FunctionCounter.builder(PREFIX + "refusals", RefusalLog.PROCESS, log -> log.count(reason))
+            .tag("reason", reason.label())
+            .description("Refused connections, joins and requests, by reason")
             .register(meters);
       }
       FunctionTimer.builder(

@@ -3,6 +3,7 @@ package org.personalcontainers.agent.server;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -36,11 +37,13 @@ public final class AgentRouter implements RequestHandler {
         Optional.ofNullable(routes.get(request.method() + " " + request.path()));
     if (granted.isEmpty()
         || route.filter(match -> !granted.contains(match.permission())).isPresent()) {
-      return ServerResponse.text(
-          403, "permission denied: this client cannot use this agent endpoint");
+      return ServerResponse.error(
+          ErrorCode.FORBIDDEN, "permission denied: this client cannot use this agent endpoint");
     }
     return route.isPresent()
         ? route.get().handler().handle(request)
-        : ServerResponse.text(404, "no such endpoint: " + request.method() + " " + request.path());
+        : ServerResponse.error(
+            ErrorCode.UNKNOWN_ENDPOINT,
+            "no such endpoint: " + request.method() + " " + request.path());
   }
 }

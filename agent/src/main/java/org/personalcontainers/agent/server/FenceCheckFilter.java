@@ -2,6 +2,7 @@ package org.personalcontainers.agent.server;
 
 import java.util.Optional;
 import org.personalcontainers.agent.jobs.FenceStore;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -19,17 +20,20 @@ public record FenceCheckFilter(FenceStore fenceStore, RequestHandler delegate)
     try {
       Optional<Fence> fence = ObserveRequest.parse(request).fence();
       if (fence.isEmpty()) {
-        return ServerResponse.text(400, "this request requires the leader's fence");
+        return ServerResponse.error(
+            ErrorCode.BAD_REQUEST, "this request requires the leader's fence");
       }
       return switch (fenceStore.check(fence.get())) {
         case FenceStore.Accepted accepted -> delegate.handle(request);
         case FenceStore.Superseded(var highest) when fence.get().hasSameLeader(highest) ->
             delegate.handle(request);
-        case FenceStore.Superseded superseded -> ServerResponse.text(409, superseded.message());
-        case FenceStore.Unavailable(String problem) -> ServerResponse.text(503, problem);
+        case FenceStore.Superseded superseded ->
+            ServerResponse.error(ErrorCode.CONFLICT, superseded.message());
+        case FenceStore.Unavailable(String problem) ->
+            ServerResponse.error(ErrorCode.UNAVAILABLE, problem);
       };
     } catch (IllegalArgumentException e) {
-      return ServerResponse.text(400, String.valueOf(e.getMessage()));
+      return ServerResponse.error(ErrorCode.BAD_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.agent.server;
 
 import java.util.SortedMap;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.port.DockerDaemon;
@@ -28,8 +29,9 @@ public final class JoinTokenEndpoint implements RequestHandler {
       case "manager" -> respond(swarm, SwarmRole.MANAGER);
       case "worker" -> respond(swarm, SwarmRole.WORKER);
       default ->
-          ServerResponse.text(
-              400, "the query requires swarm and either role=manager or role=worker");
+          ServerResponse.error(
+              ErrorCode.BAD_REQUEST,
+              "the query requires swarm and either role=manager or role=worker");
     };
   }
 
@@ -37,7 +39,8 @@ public final class JoinTokenEndpoint implements RequestHandler {
     return switch (docker.joinToken(new SwarmId(swarm), role)) {
       case Fact.Known<JoinToken>(JoinToken token) ->
           ServerResponse.json(AgentProtocol.write(new SwarmJoinTokenMessage(token.value())));
-      case Fact.Unknown<JoinToken>(String reason) -> ServerResponse.text(409, reason);
+      case Fact.Unknown<JoinToken>(String reason) ->
+          ServerResponse.error(ErrorCode.CONFLICT, reason);
     };
   }
 }

@@ -7,6 +7,7 @@ import org.personalcontainers.agent.jobs.RevokedKeysFile;
 import org.personalcontainers.agent.server.AgentAuthorizer.Permission;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.StatusSnapshot;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.step.Fence;
@@ -45,9 +46,10 @@ public final class ObservationEndpoint implements RequestHandler {
       return query.fence().isEmpty()
               || authorizer.permissions(request.peer()).contains(Permission.EXECUTE)
           ? respond(query)
-          : ServerResponse.text(403, "only a client that can dispatch steps can send a fence");
+          : ServerResponse.error(
+              ErrorCode.FORBIDDEN, "only a client that can dispatch steps can send a fence");
     } catch (IllegalArgumentException e) {
-      return ServerResponse.text(400, String.valueOf(e.getMessage()));
+      return ServerResponse.error(ErrorCode.BAD_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 
@@ -55,7 +57,7 @@ public final class ObservationEndpoint implements RequestHandler {
     Optional<Fence> previousFence = fenceStore.highest();
     Optional<FenceStore.CheckResult> check = query.signedFence().map(fenceStore::check);
     if (check.isPresent() && check.get() instanceof FenceStore.Unavailable(String problem)) {
-      return ServerResponse.text(503, problem);
+      return ServerResponse.error(ErrorCode.UNAVAILABLE, problem);
     }
     if (check.filter(FenceStore.Accepted.class::isInstance).isPresent()) {
       query.revokedKeys().ifPresent(revokedKeys::update);
@@ -87,8 +89,9 @@ public final class ObservationEndpoint implements RequestHandler {
         .map(response -> ServerResponse.json(AgentProtocol.write(response)))
         .orElseGet(
             () ->
-                ServerResponse.text(
-                    503, "observing the node took longer than " + TIMEOUT.toSeconds() + "s"));
+                ServerResponse.error(
+                    ErrorCode.UNAVAILABLE,
+                    "observing the node took longer than " + TIMEOUT.toSeconds() + "s"));
   }
 
   private ObserveResponse toResponse(Optional<Fence> previousFence, StatusSnapshot snapshot) {

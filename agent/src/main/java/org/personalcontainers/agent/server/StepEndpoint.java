@@ -4,6 +4,7 @@ import java.time.Duration;
 import org.personalcontainers.agent.jobs.JobScheduler;
 import org.personalcontainers.agent.jobs.JobWaiter;
 import org.personalcontainers.agent.jobs.MonotonicClock;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.StepEnvelope;
@@ -33,7 +34,7 @@ public final class StepEndpoint implements RequestHandler {
       StepEnvelope envelope = AgentProtocol.readEnvelope(request.body());
       return ServerResponse.json(AgentProtocol.write(execute(arrival, envelope)));
     } catch (DecodeException e) {
-      return ServerResponse.text(400, "invalid step request: " + e.getMessage());
+      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid step request: " + e.getMessage());
     }
   }
 

@@ -120,7 +120,7 @@ final class FakeJoinNetwork implements AutoCloseable {
       this.membership =
           MembershipStore.load(directory.resolve(name + ".json"), System::nanoTime, admitted -> {});
       Random nodeRandom = new Random(name.hashCode());
-      this.policy = new PreBootstrapAdmission(joinFile, pendingNodes, new Random(1), POLL_TIMEOUT);
+      this.policy = new PreBootstrapAdmission(joinFile, pendingNodes, POLL_TIMEOUT);
       this.server = new JoinServer(key, () -> policy, nodeRandom);
       this.client =
           new JoinClient(
@@ -206,7 +206,8 @@ final class FakeJoinNetwork implements AutoCloseable {
   private record FixedDecision(AdmissionPolicy delegate, JoinDecision decision)
       implements AdmissionPolicy {
     @Override
-    public JoinProof prove(JoinHello hello, JoinTranscript transcript) throws InterruptedException {
+    public Optional<JoinProof> prove(JoinHello hello, JoinTranscript transcript)
+        throws InterruptedException {
       return delegate.prove(hello, transcript);
     }
 
@@ -243,7 +244,8 @@ final class FakeJoinNetwork implements AutoCloseable {
       maybeDrop("a hello");
       to.maybeRateLimit();
       JoinHello received = JoinCodecs.HELLO.read(JoinCodecs.HELLO.write(hello));
-      JoinChallenge challenge = uninterrupted(() -> to.server.challenge(received, from, exporter));
+      JoinChallenge challenge =
+          uninterrupted(() -> to.server.challenge(received, from, exporter, () -> {}));
       maybeDrop("a challenge");
       return JoinCodecs.CHALLENGE.read(JoinCodecs.CHALLENGE.write(challenge));
     }

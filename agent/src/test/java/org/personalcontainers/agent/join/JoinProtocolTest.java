@@ -16,8 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -232,8 +234,11 @@ class JoinProtocolTest {
               FakeJoinNetwork.HOME, FakeJoinNetwork.KEY.id(), PI4, Nonce.generate(new Random(1)));
       JoinHello unknown =
           new JoinHello(FakeJoinNetwork.HOME, OTHER_KEY.id(), PI4, Nonce.generate(new Random(1)));
-      JoinChallenge one = target.server.challenge(known, clientKey, exporter);
-      JoinChallenge two = target.server.challenge(unknown, clientKey, exporter);
+      JoinChallenge one = target.server.challenge(known, clientKey, exporter, Assertions::fail);
+      AtomicBoolean reported = new AtomicBoolean();
+      JoinChallenge two =
+          target.server.challenge(unknown, clientKey, exporter, () -> reported.set(true));
+      assertTrue(reported.get(), "an unknown key must be reported");
       assertEquals(one.nonce(), two.nonce());
       assertFalse(one.proof().equals(two.proof()));
       JoinProof guess = new JoinProof("00".repeat(32));
@@ -265,7 +270,7 @@ class JoinProtocolTest {
       JoinHello hello =
           new JoinHello(
               FakeJoinNetwork.HOME, FakeJoinNetwork.KEY.id(), PI4, Nonce.generate(new Random(1)));
-      JoinChallenge challenge = target.server.challenge(hello, key, exporter);
+      JoinChallenge challenge = target.server.challenge(hello, key, exporter, () -> {});
       JoinTranscript transcript =
           new JoinTranscript(
               FakeJoinNetwork.HOME,

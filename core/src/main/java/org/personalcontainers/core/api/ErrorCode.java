@@ -27,6 +27,7 @@ public enum ErrorCode {
   INVALID_SPEC(422),
   INVALID_STACK(422),
   RATE_LIMITED(429),
+  HEADERS_TOO_LARGE(431),
   INTERNAL(500),
   /** A temporary failure. Nothing was changed. */
   UNAVAILABLE(503),

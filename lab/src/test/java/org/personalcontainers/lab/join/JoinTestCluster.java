@@ -72,8 +72,7 @@ final class JoinTestCluster implements AutoCloseable {
     allocatePorts();
     JoinKeyRepository keys = new JoinKeyRepository(store, now::get, new Random(1));
     this.admission =
-        new NodeAdmission(
-            store, keys, now::get, System::nanoTime, new Random(2), Duration.ofSeconds(5));
+        new NodeAdmission(store, keys, now::get, System::nanoTime, Duration.ofSeconds(5));
     LocalAgentSocketClient agent =
         new LocalAgentSocketClient(BoundedHttpClient.unix(socket("agent")));
     Bootstrapper bootstrapper =

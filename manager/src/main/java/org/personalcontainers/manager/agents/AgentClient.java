@@ -1,7 +1,6 @@
 package org.personalcontainers.manager.agents;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import org.personalcontainers.core.json.AgentProtocol;
@@ -185,11 +184,10 @@ final class AgentClient {
   }
 
   private static String errorMessage(ClientResponse response) {
-    return "the agent returned status " + response.status() + ": " + truncate(bodyText(response));
-  }
-
-  private static String bodyText(ClientResponse response) {
-    return new String(response.body(), StandardCharsets.UTF_8);
+    return "the agent returned status "
+        + response.status()
+        + ": "
+        + truncate(response.errorMessage());
   }
 
   private static String truncate(String text) {

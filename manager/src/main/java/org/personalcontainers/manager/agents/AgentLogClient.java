@@ -1,7 +1,6 @@
 package org.personalcontainers.manager.agents;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.json.DecodeException;
@@ -32,7 +31,7 @@ public record AgentLogClient(AgentConnector connector) {
   }
 
   private static String errorMessage(NodeSpec node, ClientResponse response) {
-    String text = new String(response.body(), StandardCharsets.UTF_8).strip();
+    String text = response.errorMessage();
     return "the agent on %s returned status %d: %s"
         .formatted(
             node.name(),

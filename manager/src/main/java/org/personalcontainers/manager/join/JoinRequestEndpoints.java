@@ -55,9 +55,11 @@ public final class JoinRequestEndpoints {
 
   private ServerResponse challenge(ServerRequest request) {
     ForwardedJoin.Hello hello = JoinCodecs.FORWARDED_HELLO.read(request.body());
-    return ServerResponse.json(
-        JoinCodecs.CHALLENGE.write(
-            new JoinChallenge(hello.transcript().serverNonce(), admission.challenge(hello))));
+    return admission
+        .challenge(hello)
+        .map(proof -> new JoinChallenge(hello.transcript().serverNonce(), proof))
+        .map(challenge -> ServerResponse.json(JoinCodecs.CHALLENGE.write(challenge)))
+        .orElseGet(() -> ServerResponse.error(ErrorCode.NOT_FOUND, "unknown join key"));
   }
 
   private ServerResponse poll(ServerRequest request) throws InterruptedException {

@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -21,7 +20,6 @@ import org.personalcontainers.transport.join.JoinProof;
 import org.personalcontainers.transport.join.JoinSide;
 import org.personalcontainers.transport.join.JoiningNode;
 import org.personalcontainers.transport.join.NodePublicKey;
-import org.personalcontainers.transport.join.Nonce;
 
 /**
  * Decides on join requests after bootstrap. A valid join key admits a new or returning node. Any
@@ -33,7 +31,6 @@ public final class NodeAdmission {
   private final JoinStore store;
   private final JoinKeyRepository keys;
   private final InstantSource clock;
-  private final RandomGenerator random;
   private final Duration pollTimeout;
   private final PendingJoinRequests pending;
 
@@ -47,25 +44,19 @@ public final class NodeAdmission {
       JoinKeyRepository keys,
       InstantSource clock,
       LongSupplier nanos,
-      RandomGenerator random,
       Duration pollTimeout) {
     this.store = store;
     this.keys = keys;
     this.clock = clock;
-    this.random = random;
     this.pollTimeout = pollTimeout;
     this.pending = new PendingJoinRequests(nanos);
   }
 
-  /**
-   * Returns the server's proof. For an unknown key it returns a random value that looks like a
-   * proof.
-   */
-  JoinProof challenge(ForwardedJoin.Hello hello) {
+  /** Returns the server's proof, or empty if the key is unknown. */
+  Optional<JoinProof> challenge(ForwardedJoin.Hello hello) {
     return keys.find(hello.hello().key())
         .filter(stored -> isForThisCluster(hello))
-        .map(stored -> hello.transcript().proof(stored.record().key(), JoinSide.SERVER))
-        .orElseGet(() -> new JoinProof(Nonce.generate(random).value()));
+        .map(stored -> hello.transcript().proof(stored.record().key(), JoinSide.SERVER));
   }
 
   private boolean isForThisCluster(ForwardedJoin.Hello hello) {

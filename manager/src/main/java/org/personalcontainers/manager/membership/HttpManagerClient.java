@@ -1,7 +1,6 @@
 package org.personalcontainers.manager.membership;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -113,13 +112,15 @@ public final class HttpManagerClient implements ManagerClient {
   private static IOException toException(NodeSpec node, ClientResponse response) {
     try {
       ApiError error = ERROR_CODEC.read(response.body());
-      return new IOException(truncate(error.message() + "; " + error.remedy()));
+      if (!error.remedy().isEmpty()) {
+        return new IOException(truncate(error.message() + "; " + error.remedy()));
+      }
     } catch (DecodeException e) {
-      String text = new String(response.body(), StandardCharsets.UTF_8);
-      return new IOException(
-          "the agent on %s returned status %d: %s"
-              .formatted(node.name(), response.status(), truncate(text)));
+      // The body is shown as text.
     }
+    return new IOException(
+        "the agent on %s returned status %d: %s"
+            .formatted(node.name(), response.status(), truncate(response.errorMessage())));
   }
 
   /** Returns a single line, because users see it in a table. */

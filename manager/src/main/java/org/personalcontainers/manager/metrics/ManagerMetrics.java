@@ -26,6 +26,7 @@ import org.personalcontainers.manager.certificates.CertificateRepository;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -88,6 +89,12 @@ public final class ManagerMetrics implements RequestHandler {
           "Number of plans that violated an invariant; the affected steps were skipped",
           counters,
           ReconcileCounters::invalidPlans);
+      for (RefusalLog.Reason reason : RefusalLog.Reason.values()) {
+        FunctionCounter.builder(PREFIX + "refusals", RefusalLog.PROCESS, log -> log.count(reason))
+            .tag("reason", reason.label())
+            .description("Number of refused connections and requests, by reason")
+            .register(meters);
+      }
       FunctionTimer.builder(
               PREFIX + "plans",
               counters,

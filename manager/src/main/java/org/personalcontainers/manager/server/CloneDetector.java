@@ -7,6 +7,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -138,7 +139,7 @@ final class CloneDetector {
   RequestHandler guard(RequestHandler api) {
     return request ->
         cloneMessage.isPresent()
-            ? ServerResponse.text(409, cloneMessage.get())
+            ? ServerResponse.error(ErrorCode.CONFLICT, cloneMessage.get())
             : api.handle(request);
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.server;
 
 import java.util.Optional;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.manager.peer.ForwardedRequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -17,7 +18,8 @@ final class DeferredRequestHandler implements ForwardedRequestHandler {
   public ServerResponse handle(ServerRequest request, String user) throws InterruptedException {
     return delegate.isPresent()
         ? delegate.get().handle(request, user)
-        : ServerResponse.text(
-            503, "the manager that received the forwarded request is still starting");
+        : ServerResponse.error(
+            ErrorCode.UNAVAILABLE,
+            "the manager that received the forwarded request is still starting");
   }
 }

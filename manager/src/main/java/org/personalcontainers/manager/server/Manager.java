@@ -33,6 +33,7 @@ import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.metrics.ManagerMetrics;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -78,6 +79,7 @@ public final class Manager implements AutoCloseable {
    */
   public static Manager start(
       ManagerPaths paths, Consumer<String> log, FatalErrorHandler fatalHandler) throws IOException {
+    RefusalLog.PROCESS.logTo(log);
     InstantSource clock = InstantSource.system();
     SecureRandom random = new SecureRandom();
     ManagerIdentity self =
@@ -114,7 +116,7 @@ public final class Manager implements AutoCloseable {
             lifecycle, agent, clock, random, tracer, SpecStackDeployer.forBootstrap(clock));
     JoinKeyRepository keys = new JoinKeyRepository(lifecycle, clock, random);
     NodeAdmission admission =
-        new NodeAdmission(lifecycle, keys, clock, System::nanoTime, random, ADMISSION_HOLD);
+        new NodeAdmission(lifecycle, keys, clock, System::nanoTime, ADMISSION_HOLD);
     AgentLogClient logs = new AgentLogClient(connector(self, paths));
     ManagerApi api =
         new ManagerApi(

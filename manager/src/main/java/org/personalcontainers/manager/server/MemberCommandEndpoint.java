@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.server;
 
 import java.io.IOException;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.membership.ManagerStatus;
@@ -27,12 +28,15 @@ record MemberCommandEndpoint(NodeName node, CommandHandler handler) implements R
       MemberCommand command = MemberCommand.CODEC.read(request.body());
       return command.node().equals(node)
           ? ServerResponse.json(ManagerStatus.CODEC.write(handler.handle(command)))
-          : ServerResponse.text(409, "this node is " + node + ", not " + command.node());
+          : ServerResponse.error(
+              ErrorCode.CONFLICT, "this node is " + node + ", not " + command.node());
     } catch (DecodeException | InvalidCredentialException e) {
-      return ServerResponse.text(400, "invalid member command: " + e.getMessage());
+      return ServerResponse.error(
+          ErrorCode.BAD_REQUEST, "invalid member command: " + e.getMessage());
     } catch (IOException e) {
-      return ServerResponse.text(
-          503, "the manager on " + node + " cannot execute the command: " + e.getMessage());
+      return ServerResponse.error(
+          ErrorCode.UNAVAILABLE,
+          "the manager on " + node + " cannot execute the command: " + e.getMessage());
     }
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.server;
 
 import java.util.function.Supplier;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.transport.http.RateLimitFilter;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -27,8 +28,9 @@ record RevocationFilter(Supplier<RevokedKeys> revokedKeys, RequestHandler next)
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     return request.peer() instanceof RemotePeer.Certified peer
             && revokedKeys.get().contains(peer.fingerprint())
-        ? ServerResponse.text(
-            403, "your key has been revoked because this machine was removed or replaced")
+        ? ServerResponse.error(
+            ErrorCode.FORBIDDEN,
+            "your key has been revoked because this machine was removed or replaced")
         : next.handle(request);
   }
 }

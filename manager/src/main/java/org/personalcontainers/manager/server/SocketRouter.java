@@ -2,6 +2,7 @@ package org.personalcontainers.manager.server;
 
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.manager.api.ApiRouter;
 import org.personalcontainers.manager.join.JoinRequestEndpoints;
@@ -41,7 +42,7 @@ final class SocketRouter implements RequestHandler {
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     if (!(request.peer() instanceof RemotePeer.LocalUser user)) {
-      return ServerResponse.text(403, "this socket accepts only local users");
+      return ServerResponse.error(ErrorCode.FORBIDDEN, "this socket accepts only local users");
     }
     String route = request.method() + " " + request.path();
     if (user.user().equals(ROOT)) {
@@ -51,8 +52,9 @@ final class SocketRouter implements RequestHandler {
     }
     return groups.isMember(user, OPERATOR_GROUP)
         ? operatorHandler(user, request).handle(request)
-        : ServerResponse.text(
-            403, "permission denied: user " + user.user() + " is not in group " + OPERATOR_GROUP);
+        : ServerResponse.error(
+            ErrorCode.FORBIDDEN,
+            "permission denied: user " + user.user() + " is not in group " + OPERATOR_GROUP);
   }
 
   private RequestHandler operatorHandler(RemotePeer.LocalUser user, ServerRequest request) {

@@ -35,7 +35,7 @@ abstract class AdmissionFixture {
   final NodeAdmission admission = newAdmission(Duration.ZERO);
 
   NodeAdmission newAdmission(Duration timeout) {
-    return new NodeAdmission(store, keys, now::get, System::nanoTime, new Random(3), timeout);
+    return new NodeAdmission(store, keys, now::get, System::nanoTime, timeout);
   }
 
   private record SingleNodeAgent(JoinTestNode self) implements LocalAgentClient {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.transport.identity.KeyFingerprint;
@@ -25,7 +24,7 @@ class ConfirmedFingerprintTest extends AdmissionFixture {
   void doesNotAdmitDifferentMachine() throws Exception {
     AtomicLong nanos = new AtomicLong();
     NodeAdmission timedAdmission =
-        new NodeAdmission(store, keys, now::get, nanos::get, new Random(3), Duration.ZERO);
+        new NodeAdmission(store, keys, now::get, nanos::get, Duration.ZERO);
     now.set(Instant.EPOCH.plus(Duration.ofHours(25)));
     assertInstanceOf(JoinDecision.Pending.class, timedAdmission.poll(pi4.poll(KEY)));
     nanos.addAndGet(Duration.ofMinutes(3).toNanos());

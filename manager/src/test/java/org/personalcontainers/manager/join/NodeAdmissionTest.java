@@ -2,7 +2,6 @@ package org.personalcontainers.manager.join;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -263,11 +262,10 @@ class NodeAdmissionTest extends AdmissionFixture {
         admission.poll(JoinTestNode.of("pi4", 14).poll(KEY, clientProof)));
     assertEquals(List.of(), admission.pending());
     ForwardedJoin.Hello hello = new ForwardedJoin.Hello(pi4.hello(KEY), pi4.transcript());
-    assertEquals(serverProof, admission.challenge(hello));
+    assertEquals(Optional.of(serverProof), admission.challenge(hello));
     ForwardedJoin.Hello unknownHello =
         new ForwardedJoin.Hello(pi4.hello(unknown), pi4.transcript());
-    assertNotEquals(
-        pi4.transcript().proof(unknown, JoinSide.SERVER), admission.challenge(unknownHello));
+    assertEquals(Optional.empty(), admission.challenge(unknownHello));
     assertEquals(1, revision());
   }
 

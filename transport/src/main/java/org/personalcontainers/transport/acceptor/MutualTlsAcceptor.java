@@ -85,7 +85,11 @@ public final class MutualTlsAcceptor implements AutoCloseable {
             .ifPresentOrElse(
                 slot ->
                     Thread.ofVirtual().name("tls-acceptor").start(() -> authenticate(client, slot)),
-                () -> PendingHandshakes.close(client));
+                () ->
+                    PendingHandshakes.refuse(
+                        client,
+                        RefusalLog.Reason.CONNECTION_LIMIT,
+                        "too many pending TLS handshakes"));
         if (closed) {
           pending.closeAll();
         }
@@ -99,8 +103,8 @@ public final class MutualTlsAcceptor implements AutoCloseable {
   }
 
   private void authenticate(Socket client, PendingHandshakes.Slot slot) {
+    SocketDeadline deadline = SocketDeadline.start(client, handshakeTimeout);
     try {
-      SocketDeadline deadline = SocketDeadline.start(client, handshakeTimeout);
       SSLSocket member = handshake(client, slot, deadline);
       if (!deadline.isExpired() && !client.isClosed()) {
         enqueue(member);
@@ -108,7 +112,15 @@ public final class MutualTlsAcceptor implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       // Malformed certificates can cause unexpected exceptions in their parsers. The client gets
       // no explanation.
-      PendingHandshakes.close(client);
+      if (deadline.isExpired()) {
+        PendingHandshakes.refuse(client, RefusalLog.Reason.TIMEOUT, "the TLS handshake timed out");
+      } else if (e instanceof SocketException || closed) {
+        // The connection was evicted or reset.
+        PendingHandshakes.close(client);
+      } else {
+        PendingHandshakes.refuse(
+            client, RefusalLog.Reason.TLS_HANDSHAKE, String.valueOf(e.getMessage()));
+      }
     }
   }
 

@@ -64,7 +64,7 @@ final class PendingHandshakes {
             .findFirst()
             .orElseThrow();
     unregister(evicted);
-    close(evicted);
+    refuse(evicted, RefusalLog.Reason.CONNECTION_LIMIT, "closed to make room for another client");
     return true;
   }
 
@@ -75,6 +75,14 @@ final class PendingHandshakes {
   synchronized void closeAll() {
     pending.keySet().forEach(PendingHandshakes::close);
     pending.clear();
+  }
+
+  static void refuse(Socket client, RefusalLog.Reason reason, String detail) {
+    RefusalLog.PROCESS.record(
+        reason,
+        client.getInetAddress().getHostAddress(),
+        "port " + client.getLocalPort() + ": " + detail);
+    close(client);
   }
 
   static void close(Socket client) {

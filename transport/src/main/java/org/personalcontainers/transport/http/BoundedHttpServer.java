@@ -1,12 +1,10 @@
 package org.personalcontainers.transport.http;
 
-import java.io.ByteArrayInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -16,45 +14,123 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.eclipse.jetty.http.HttpCompliance;
+import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SelectorManager;
+import org.eclipse.jetty.server.AbstractConnector;
+import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.IO;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.eclipse.jetty.util.thread.VirtualThreadPool;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.identity.ClusterTls;
 
 /**
- * An HTTP/1.1 server with one virtual thread per connection and bounded resource use. It identifies
- * the peer; handlers do the authorization.
+ * An HTTP/1.1 listener on Jetty, with virtual threads and bounded resource use. It identifies the
+ * peer; handlers do the authorization.
  */
 public final class BoundedHttpServer implements AutoCloseable {
   private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(100);
 
   private static final int BACKLOG = 64;
 
+  private static final int POOLED_BYTES = 256 * 1024;
+
+  /** The reference keeps the level, because the JDK discards loggers that are not in use. */
+  private static final Logger JETTY_LOG = Logger.getLogger("org.eclipse.jetty");
+
+  static {
+    // Jetty warns about each malformed request, so any client could flood the journal.
+    JETTY_LOG.setLevel(Level.SEVERE);
+  }
+
   private final ServerSocketChannel channel;
   private final Optional<UnixSocketFile> file;
-
   private final ServerLimits limits;
-  private final DuplexStream.Opener opener;
-  private final RequestHandler handler;
-  private final ConnectionCounter counter;
-  private final BodyBudget budget;
-  private final OpenConnections connections = new OpenConnections();
+  private final boolean secure;
+  private final OpenConnections connections;
+  private final Server jetty;
+  private final ChannelConnector connector;
   private final Thread acceptor;
 
   private BoundedHttpServer(
       ServerSocketChannel channel,
       Optional<UnixSocketFile> file,
       ServerLimits limits,
-      DuplexStream.Opener opener,
+      Optional<TlsConnectionFactory> tls,
       RequestHandler handler) {
     this.channel = channel;
     this.file = file;
     this.limits = limits;
-    this.opener = opener;
-    this.handler = handler;
-    this.counter =
-        new ConnectionCounter(
-            limits.connections(),
-            file.isPresent() ? limits.connections() : limits.connectionsPerAddress());
-    this.budget = new BodyBudget(limits.totalBodyBytes());
+    this.secure = tls.isPresent();
+    this.connections = new OpenConnections(limits);
+    this.jetty =
+        new Server(
+            new VirtualThreadPool(0),
+            new ScheduledExecutorScheduler("http-deadlines", true),
+            new ArrayByteBufferPool(0, 4096, 32 * 1024, 16, POOLED_BYTES, POOLED_BYTES));
+    this.connector = new ChannelConnector(jetty, http(limits));
+    tls.ifPresent(connector::addFirstConnectionFactory);
+    jetty.addConnector(connector);
+    jetty.setHandler(new JettyHandler(limits, handler));
+    jetty.setErrorHandler(JettyHandler::handleError);
     this.acceptor = Thread.ofVirtual().name("http-acceptor").unstarted(this::accept);
+  }
+
+  private static HttpConnectionFactory http(ServerLimits limits) {
+    HttpConfiguration config = new HttpConfiguration();
+    config.setHttpCompliance(HttpCompliance.STRICT);
+    config.setRequestHeaderSize(limits.headBytes());
+    config.setHeaderCacheSize(0);
+    config.setSendServerVersion(false);
+    config.setSendDateHeader(false);
+    config.setUseInputDirectByteBuffers(false);
+    config.setUseOutputDirectByteBuffers(false);
+    return new HttpConnectionFactory(config);
+  }
+
+  /**
+   * Serves channels that have already been accepted. Jetty's connectors cannot evict a connection
+   * or take over a bound Unix socket.
+   */
+  private static final class ChannelConnector extends AbstractConnector {
+    private final SelectorManager selector =
+        new SelectorManager(getExecutor(), getScheduler(), 1) {
+          @Override
+          protected EndPoint newEndPoint(
+              SelectableChannel client, ManagedSelector managed, SelectionKey key) {
+            return ((ServerConnection) key.attachment()).newEndPoint(managed, key);
+          }
+
+          @Override
+          public Connection newConnection(
+              SelectableChannel client, EndPoint endPoint, Object attachment) {
+            return getDefaultConnectionFactory().newConnection(ChannelConnector.this, endPoint);
+          }
+        };
+
+    ChannelConnector(Server server, ConnectionFactory http) {
+      super(server, null, null, null, 0, http);
+      addBean(selector, true);
+    }
+
+    @Override
+    protected void accept(int acceptorId) {
+      throw new IllegalStateException("this connector has no acceptor threads");
+    }
+
+    @Override
+    public Object getTransport() {
+      return selector;
+    }
   }
 
   /**
@@ -71,8 +147,7 @@ public final class BoundedHttpServer implements AutoCloseable {
     try {
       UnixSocketFile file = UnixSocketFile.bind(channel, socket, permissions, BACKLOG);
       return start(
-          new BoundedHttpServer(
-              channel, Optional.of(file), limits, PlainDuplexStream::open, handler));
+          new BoundedHttpServer(channel, Optional.of(file), limits, Optional.empty(), handler));
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -104,29 +179,13 @@ public final class BoundedHttpServer implements AutoCloseable {
     ServerSocketChannel channel = ServerSocketChannel.open();
     try {
       channel.bind(address, BACKLOG);
-      DuplexStream.Opener opener =
-          client -> {
-            InputStream consumed = firstByte(client);
-            handshakes.await(client.socket().getInetAddress());
-            return TlsDuplexStream.accept(client, consumed, tls.get());
-          };
-      return start(new BoundedHttpServer(channel, Optional.empty(), limits, opener, handler));
+      Optional<TlsConnectionFactory> factory =
+          Optional.of(new TlsConnectionFactory(tls, handshakes));
+      return start(new BoundedHttpServer(channel, Optional.empty(), limits, factory, handler));
     } catch (IOException e) {
       channel.close();
       throw e;
     }
-  }
-
-  /**
-   * Reads one byte before rate limiting, so that a client that has already disconnected does not
-   * hold a slot.
-   */
-  private static InputStream firstByte(SocketChannel client) throws IOException {
-    int first = client.socket().getInputStream().read();
-    if (first < 0) {
-      throw new EOFException("the peer closed the connection without sending data");
-    }
-    return new ByteArrayInputStream(new byte[] {(byte) first});
   }
 
   /** Listens without TLS, for public data only. */
@@ -136,15 +195,20 @@ public final class BoundedHttpServer implements AutoCloseable {
     try {
       channel.bind(address, BACKLOG);
       return start(
-          new BoundedHttpServer(
-              channel, Optional.empty(), limits, PlainDuplexStream::anonymous, handler));
+          new BoundedHttpServer(channel, Optional.empty(), limits, Optional.empty(), handler));
     } catch (IOException e) {
       channel.close();
       throw e;
     }
   }
 
-  private static BoundedHttpServer start(BoundedHttpServer server) {
+  private static BoundedHttpServer start(BoundedHttpServer server) throws IOException {
+    try {
+      server.jetty.start();
+    } catch (Exception e) {
+      server.close();
+      throw new IOException("cannot start the HTTP server: " + e, e);
+    }
     server.acceptor.start();
     return server;
   }
@@ -163,7 +227,7 @@ public final class BoundedHttpServer implements AutoCloseable {
 
   /** Returns the number of open connections. */
   public int connections() {
-    return counter.count();
+    return connections.count();
   }
 
   private void accept() {
@@ -183,43 +247,21 @@ public final class BoundedHttpServer implements AutoCloseable {
     }
   }
 
-  private void admit(SocketChannel client) throws IOException {
-    String address = origin(client.getRemoteAddress());
-    Optional<ConnectionCounter.Slot> slot = acquireSlot(address);
-    if (slot.isEmpty()) {
-      client.close();
+  private void admit(SocketChannel client) {
+    ServerConnection connection;
+    try {
+      connection = new ServerConnection(client, limits, jetty.getScheduler(), connections::remove);
+    } catch (IOException e) {
+      IO.close(client);
       return;
     }
-    ServerConnection connection = new ServerConnection(client, opener, limits, budget, handler);
-    Thread thread =
-        Thread.ofVirtual().name("http-connection").unstarted(() -> run(connection, slot.get()));
-    OpenConnections.Client entry = connections.add(address, connection, thread);
-    thread.start();
-    if (!channel.isOpen()) {
-      entry.abort();
+    if (connections.add(connection)) {
+      connection.enter(secure ? ServerConnection.Phase.HANDSHAKE : ServerConnection.Phase.IDLE);
+      connector.selector.accept(client, connection);
+    } else {
+      connection.logRefusal(RefusalLog.Reason.CONNECTION_LIMIT, "too many connections");
+      connection.abort();
     }
-  }
-
-  /** Evicts an unauthenticated connection if all slots are taken. */
-  private Optional<ConnectionCounter.Slot> acquireSlot(String address) {
-    if (counter.isFull()) {
-      connections.evictFor(address);
-    }
-    return counter.acquire(address);
-  }
-
-  private void run(ServerConnection connection, ConnectionCounter.Slot slot) {
-    try (slot) {
-      connection.run();
-    } finally {
-      connections.remove(connection);
-    }
-  }
-
-  private static String origin(SocketAddress address) {
-    return address instanceof InetSocketAddress internet
-        ? internet.getAddress().getHostAddress()
-        : "";
   }
 
   /** Stops listening, aborts open connections and interrupts their handlers. */
@@ -230,8 +272,23 @@ public final class BoundedHttpServer implements AutoCloseable {
       awaitAcceptor();
     } finally {
       connections.abort();
+      stopJetty();
       if (file.isPresent()) {
         file.get().remove();
+      }
+    }
+  }
+
+  private void stopJetty() throws IOException {
+    // Jetty waits for its selector, which fails on an interrupted thread.
+    boolean interrupted = Thread.interrupted();
+    try {
+      jetty.stop();
+    } catch (Exception e) {
+      throw new IOException("cannot stop the HTTP server: " + e, e);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
       }
     }
   }

@@ -5,6 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
 
 /**
  * A complete HTTP response.
@@ -29,6 +32,15 @@ public record ClientResponse(int status, SortedMap<String, List<String>> headers
 
   public boolean isSuccess() {
     return status >= 200 && status < 300;
+  }
+
+  /** Returns the message of the {@link ApiError} in the body, or else the body as text. */
+  public String errorMessage() {
+    try {
+      return JsonCodec.of(ApiError.class).read(body).message();
+    } catch (DecodeException e) {
+      return text().strip();
+    }
   }
 
   public String text() {

@@ -1,83 +1,73 @@
 package org.personalcontainers.transport.http;
 
-import java.time.Duration;
+import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 
-/** The open connections of a server. Only unauthenticated ones can be evicted. */
+/**
+ * Limits the connections of a server, in total and per address. Jetty's own limit stops accepting,
+ * which would let unauthenticated peers lock out members. Here they are evicted instead.
+ */
 final class OpenConnections {
-  /** An aborted connection ends as soon as its current computation does. */
-  private static final Duration EVICTION_TIMEOUT = Duration.ofSeconds(1);
+  private final ServerLimits limits;
+  private final List<ServerConnection> open = new CopyOnWriteArrayList<>();
 
-  private final Map<ServerConnection, Client> clients = new LinkedHashMap<>();
+  OpenConnections(ServerLimits limits) {
+    this.limits = limits;
+  }
 
-  /** A connection with its source address. */
-  record Client(String address, ServerConnection connection, Thread thread) {
-    /** The peer has been notified when this returns. */
-    void abort() {
-      connection.abort();
-      thread.interrupt();
+  /** Returns false if a limit is reached. Only the accepting thread calls this. */
+  boolean add(ServerConnection connection) {
+    Optional<InetAddress> origin = connection.origin();
+    long fromOrigin = open.stream().filter(other -> other.origin().equals(origin)).count();
+    if (origin.isPresent() && fromOrigin >= limits.connectionsPerAddress()) {
+      return false;
     }
-
-    private boolean isUnauthenticated() {
-      return !connection.isAuthenticated();
+    if (open.size() >= limits.connections()) {
+      selectForEviction(origin).ifPresent(OpenConnections::evict);
     }
+    return open.size() < limits.connections() && open.add(connection);
   }
 
-  synchronized Client add(String address, ServerConnection connection, Thread thread) {
-    Client client = new Client(address, connection, thread);
-    clients.put(connection, client);
-    return client;
-  }
-
-  synchronized void remove(ServerConnection connection) {
-    clients.remove(connection);
-  }
-
-  void abort() {
-    all().forEach(Client::abort);
-  }
-
-  private synchronized List<Client> all() {
-    return List.copyOf(clients.values());
-  }
-
-  /** Evicts a connection if one qualifies, and waits up to a second for it to end. */
-  void evictFor(String newAddress) {
-    Optional<Client> evicted = selectForEviction(newAddress);
-    evicted.ifPresent(
-        client -> {
-          client.abort();
-          awaitEnd(client.thread());
-        });
+  private static void evict(ServerConnection connection) {
+    connection.logRefusal(
+        RefusalLog.Reason.CONNECTION_LIMIT, "closed to make room for another client");
+    connection.abort();
   }
 
   /**
    * Selects the oldest unauthenticated connection of the address that has the most. An address can
    * therefore displace only addresses that have more connections than it has.
    */
-  private Optional<Client> selectForEviction(String newAddress) {
-    Map<String, List<Client>> unauthenticated =
-        all().stream()
-            .filter(Client::isUnauthenticated)
-            .collect(Collectors.groupingBy(Client::address, TreeMap::new, Collectors.toList()));
-    int newAddressCount = unauthenticated.getOrDefault(newAddress, List.of()).size();
+  private Optional<ServerConnection> selectForEviction(Optional<InetAddress> newOrigin) {
+    Map<Optional<InetAddress>, List<ServerConnection>> unauthenticated =
+        open.stream()
+            .filter(connection -> !connection.peer().isAuthenticated())
+            .collect(
+                Collectors.groupingBy(
+                    ServerConnection::origin, LinkedHashMap::new, Collectors.toList()));
+    int newOriginCount = unauthenticated.getOrDefault(newOrigin, List.of()).size();
     return unauthenticated.values().stream()
         .max(Comparator.comparingInt(List::size))
-        .filter(busiest -> busiest.size() > newAddressCount)
+        .filter(busiest -> busiest.size() > newOriginCount)
         .map(List::getFirst);
   }
 
-  private static void awaitEnd(Thread thread) {
-    try {
-      thread.join(EVICTION_TIMEOUT);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  void remove(ServerConnection connection) {
+    open.remove(connection);
+  }
+
+  int count() {
+    return open.size();
+  }
+
+  void abort() {
+    open.forEach(ServerConnection::abort);
   }
 }

@@ -3,7 +3,6 @@ package org.personalcontainers.transport.http;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Rate-limits unauthenticated requests, per address and in total, before they are parsed. Members
@@ -48,15 +47,8 @@ public final class RateLimitFilter {
   /** Applies the rate limit to a handler. */
   public RequestHandler wrap(RequestHandler handler) {
     return request -> {
-      Duration wait = isMember(request.peer()) ? Duration.ZERO : tryAcquire(request);
+      Duration wait = request.peer().isAuthenticated() ? Duration.ZERO : tryAcquire(request);
       return wait.isZero() ? handler.handle(request) : reject(wait);
-    };
-  }
-
-  private static boolean isMember(RemotePeer peer) {
-    return switch (peer) {
-      case RemotePeer.Certified _, RemotePeer.LocalUser _ -> true;
-      case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> false;
     };
   }
 

@@ -1,9 +1,9 @@
 package org.personalcontainers.transport.http;
 
 /**
- * Handles requests, concurrently, on each connection's virtual thread. A handler can block but must
- * limit the time itself. It is interrupted when the server closes. Any other exception is a bug:
- * the client gets status 500, and the exception reaches the thread's uncaught exception handler.
+ * Handles requests, concurrently, on virtual threads. A handler can block but must limit the time
+ * itself. It is interrupted when the server closes. Any other exception is a bug: the client gets
+ * status 500, and the exception reaches the thread's uncaught exception handler.
  */
 @FunctionalInterface
 public interface RequestHandler {

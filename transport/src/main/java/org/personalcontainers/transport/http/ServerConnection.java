@@ -1,199 +1,229 @@
 package org.personalcontainers.transport.http;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import org.personalcontainers.transport.acceptor.SocketDeadline;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import jdk.net.ExtendedSocketOptions;
+import jdk.net.UnixDomainPrincipal;
+import org.eclipse.jetty.io.CyclicTimeout;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.util.IO;
+import org.eclipse.jetty.util.thread.Scheduler;
+import org.jspecify.annotations.Nullable;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.identity.RemotePeer;
 
-/** The server side of a connection. It handles one request at a time within the server's limits. */
-final class ServerConnection implements Runnable {
+/**
+ * An accepted connection with its peer and its deadline. Jetty has only an idle timeout, which a
+ * client can evade by sending one byte at a time, so each phase has a fixed deadline instead.
+ */
+final class ServerConnection {
+  /** What the server is waiting for. */
+  enum Phase {
+    HANDSHAKE,
+    IDLE,
+    REQUEST,
+    /** Has no deadline. A handler limits its own time. */
+    HANDLER,
+    RESPONSE,
+    /** Discards input, so that a client that is still sending receives the error response. */
+    CLOSING
+  }
+
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
-  private static final int MAX_DRAIN_BYTES = 256 * 1024;
-  static final int WRITE_CHUNK_BYTES = 16 * 1024;
 
   private final SocketChannel channel;
-  private final DuplexStream.Opener opener;
   private final ServerLimits limits;
-  private final BodyBudget budget;
-  private final RequestHandler handler;
-  private volatile boolean authenticated;
+  private final Consumer<ServerConnection> onClose;
+  private final Optional<InetAddress> origin;
+  private final int port;
+  private final CyclicTimeout deadline;
+  private volatile RemotePeer peer = new RemotePeer.Anonymous();
+  private volatile Phase phase = Phase.HANDSHAKE;
+  private volatile boolean closed;
+  private volatile @Nullable EndPoint endPoint;
+  private @Nullable Thread worker;
 
   ServerConnection(
       SocketChannel channel,
-      DuplexStream.Opener opener,
       ServerLimits limits,
-      BodyBudget budget,
-      RequestHandler handler) {
+      Scheduler scheduler,
+      Consumer<ServerConnection> onClose)
+      throws IOException {
     this.channel = channel;
-    this.opener = opener;
     this.limits = limits;
-    this.budget = budget;
-    this.handler = handler;
+    this.onClose = onClose;
+    channel.configureBlocking(false);
+    if (channel.getRemoteAddress() instanceof InetSocketAddress remote) {
+      channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      this.origin = Optional.of(remote.getAddress());
+      this.port = channel.socket().getLocalPort();
+    } else {
+      UnixDomainPrincipal principal = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
+      this.peer = new RemotePeer.LocalUser(principal.user().getName(), principal.group().getName());
+      this.origin = Optional.empty();
+      this.port = 0;
+    }
+    this.deadline =
+        new CyclicTimeout(scheduler) {
+          @Override
+          public void onTimeoutExpired() {
+            expire();
+          }
+        };
   }
 
-  @Override
-  public void run() {
-    try (channel) {
-      serve(openStream());
-    } catch (IOException e) {
-      // The peer disconnected, timed out or was rejected, so no response can be sent.
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  /** Returns the connection that a plain or TLS end point belongs to. */
+  static ServerConnection of(EndPoint endPoint) {
+    return endPoint instanceof EndPoint.Wrapper tls
+        ? of(tls.unwrap())
+        : ((SocketEndPoint) endPoint).owner();
+  }
+
+  EndPoint newEndPoint(ManagedSelector selector, SelectionKey key) {
+    EndPoint created = new SocketEndPoint(selector, key);
+    endPoint = created;
+    return created;
+  }
+
+  private final class SocketEndPoint extends SocketChannelEndPoint {
+    SocketEndPoint(ManagedSelector selector, SelectionKey key) {
+      super(channel, selector, key, deadline.getScheduler());
+    }
+
+    ServerConnection owner() {
+      return ServerConnection.this;
+    }
+
+    @Override
+    public int fill(ByteBuffer buffer) throws IOException {
+      int filled = super.fill(buffer);
+      if (filled > 0 && phase == Phase.IDLE) {
+        enter(Phase.REQUEST);
+      }
+      return filled;
+    }
+
+    @Override
+    public void onClose(Throwable cause) {
+      release();
+      super.onClose(cause);
     }
   }
 
-  /** Aborts the connection. The peer has been notified when this returns. */
-  void abort() {
+  /** Returns the client's address, or empty on a Unix socket. */
+  Optional<InetAddress> origin() {
+    return origin;
+  }
+
+  RemotePeer peer() {
+    return peer;
+  }
+
+  /** Sets the peer after the TLS handshake. */
+  void identify(RemotePeer identified) {
+    peer = identified;
+    enter(Phase.IDLE);
+  }
+
+  /** Starts a phase and replaces the deadline of the previous one. */
+  synchronized void enter(Phase next) {
+    phase = next;
+    if (closed) {
+      return;
+    }
+    switch (next) {
+      case HANDSHAKE -> expireIn(limits.handshake());
+      case IDLE -> expireIn(limits.idle());
+      case REQUEST -> expireIn(limits.request());
+      case HANDLER -> deadline.cancel();
+      case RESPONSE -> expireIn(limits.response());
+      case CLOSING -> expireIn(CLOSE_TIMEOUT);
+    }
+  }
+
+  private void expireIn(Duration timeout) {
+    deadline.schedule(timeout.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private void expire() {
+    switch (phase) {
+      case HANDSHAKE -> logRefusal(RefusalLog.Reason.TIMEOUT, "the TLS handshake timed out");
+      case REQUEST -> logRefusal(RefusalLog.Reason.TIMEOUT, "the request was sent too slowly");
+      case HANDLER -> {
+        // The deadline expired while it was being canceled.
+        return;
+      }
+      case IDLE, RESPONSE, CLOSING -> {}
+    }
+    abort();
+  }
+
+  /** Does nothing on a closed connection, so that one refusal is not counted twice. */
+  void logRefusal(RefusalLog.Reason reason, String detail) {
+    if (!closed) {
+      RefusalLog.PROCESS.record(
+          reason,
+          origin.map(InetAddress::getHostAddress).orElseGet(peer::describe),
+          origin.isPresent() ? "port " + port + ": " + detail : detail);
+    }
+  }
+
+  /** Code that can block for a long time. */
+  interface BlockingTask {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** Runs a task on this thread, and interrupts it if the connection is closed. */
+  void runInterruptibly(BlockingTask task) throws IOException, InterruptedException {
+    synchronized (this) {
+      if (closed) {
+        throw new IOException("the connection is closed");
+      }
+      worker = Thread.currentThread();
+    }
     try {
-      // A channel that another thread is blocked on is closed only after that thread returns.
+      task.run();
+    } finally {
+      synchronized (this) {
+        worker = null;
+      }
+      // Jetty goes on to use this thread.
+      boolean _ = Thread.interrupted();
+    }
+  }
+
+  /** Closes the connection at once. The peer has been notified when this returns. */
+  void abort() {
+    release();
+    try {
+      // The selector closes a registered channel only on its next pass.
       channel.shutdownOutput();
     } catch (IOException e) {
-      // The channel was already closed or never opened.
+      // The channel was already closed.
     }
-    ClientConnection.closeQuietly(channel);
+    IO.close(endPoint);
+    IO.close(channel);
   }
 
-  /** Returns whether the peer has a cluster certificate or uses a Unix socket. */
-  boolean isAuthenticated() {
-    return authenticated;
-  }
-
-  private static boolean isAuthenticated(RemotePeer peer) {
-    return switch (peer) {
-      case RemotePeer.Certified member -> true;
-      case RemotePeer.LocalUser user -> true;
-      case RemotePeer.Unauthenticated unauthenticated -> false;
-      case RemotePeer.Anonymous anonymous -> false;
-    };
-  }
-
-  private DuplexStream openStream() throws IOException {
-    try (SocketDeadline _ = SocketDeadline.start(channel, limits.handshake())) {
-      DuplexStream duplex = opener.open(channel);
-      authenticated = isAuthenticated(duplex.peer());
-      return duplex;
-    } catch (RuntimeException e) {
-      // Malformed certificates can cause unexpected exceptions. Unauthenticated clients must not
-      // be able to flood the log with them.
-      throw new IOException("cannot identify the peer", e);
-    }
-  }
-
-  private void serve(DuplexStream duplex) throws IOException, InterruptedException {
-    ConnectionInput in = new ConnectionInput(duplex.in());
-    try {
-      boolean more = true;
-      while (more && awaitRequest(in)) {
-        more = exchange(in, duplex);
-      }
-    } catch (MalformedHttpException e) {
-      reject(duplex, in, e);
-    }
-    try (SocketDeadline _ = SocketDeadline.start(channel, CLOSE_TIMEOUT)) {
-      duplex.close();
-    }
-  }
-
-  private boolean awaitRequest(ConnectionInput in) throws IOException {
-    try (SocketDeadline _ = SocketDeadline.start(channel, limits.idle())) {
-      return in.hasMore();
-    }
-  }
-
-  private boolean exchange(ConnectionInput in, DuplexStream duplex)
-      throws IOException, InterruptedException {
-    SocketDeadline requestDeadline = SocketDeadline.start(channel, limits.request());
-    try (requestDeadline) {
-      HttpRequestReader.ParsedHead head =
-          new HttpRequestReader(in, limits, duplex.peer()).readHead();
-      try (BodyBudget.Reservation _ = budget.reserve(duplex.peer(), head.length())) {
-        sendContinue(head, in, duplex);
-        ServerRequest request = head.with(in.readExactly(head.length()), duplex.peer(), origin());
-        requestDeadline.close();
-        respond(duplex, handle(request, duplex), head.keepAlive());
-      }
-      return head.keepAlive();
-    }
-  }
-
-  private Optional<InetAddress> origin() throws IOException {
-    return channel.getRemoteAddress() instanceof InetSocketAddress internet
-        ? Optional.of(internet.getAddress())
-        : Optional.empty();
-  }
-
-  /** Some clients wait for 100 Continue before they send a large body. */
-  private static void sendContinue(
-      HttpRequestReader.ParsedHead head, ConnectionInput in, DuplexStream duplex)
-      throws IOException {
-    if (head.expectsContinue() && !in.hasBuffered()) {
-      duplex.out().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      duplex.out().flush();
-    }
-  }
-
-  private ServerResponse handle(ServerRequest request, DuplexStream duplex)
-      throws IOException, InterruptedException {
-    try {
-      return handler.handle(request);
-    } catch (RuntimeException e) {
-      respond(
-          duplex,
-          ServerResponse.text(500, "internal server error; see the server log for details"),
-          false);
-      throw e;
-    }
-  }
-
-  private void respond(DuplexStream duplex, ServerResponse response, boolean keepAlive)
-      throws IOException {
-    try (SocketDeadline _ = SocketDeadline.start(channel, limits.response())) {
-      OutputStream out = duplex.out();
-      out.write(head(response, keepAlive));
-      byte[] body = response.body();
-      // Write in chunks: the JDK copies each write to a native buffer and caches that buffer.
-      for (int at = 0; at < body.length; at += WRITE_CHUNK_BYTES) {
-        out.write(body, at, Math.min(WRITE_CHUNK_BYTES, body.length - at));
-      }
-      out.flush();
-    }
-  }
-
-  private static byte[] head(ServerResponse response, boolean keepAlive) {
-    StringBuilder head = new StringBuilder(160);
-    head.append("HTTP/1.1 ").append(response.status()).append(' ');
-    head.append(response.status() < 400 ? "OK" : "No").append("\r\n");
-    if (response.status() != 204) {
-      head.append("Content-Length: ").append(response.body().length).append("\r\n");
-    }
-    if (!response.type().isEmpty()) {
-      head.append("Content-Type: ").append(response.type()).append("\r\n");
-      head.append("X-Content-Type-Options: nosniff\r\n");
-    }
-    response.headers().forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
-    head.append("Cache-Control: no-store\r\n");
-    head.append(keepAlive ? "\r\n" : "Connection: close\r\n\r\n");
-    return head.toString().getBytes(StandardCharsets.ISO_8859_1);
-  }
-
-  /**
-   * Drains the input briefly after responding, so that a client that is still sending receives the
-   * error.
-   */
-  private void reject(DuplexStream duplex, ConnectionInput in, MalformedHttpException reason)
-      throws IOException {
-    respond(duplex, ServerResponse.text(reason.status(), reason.getMessage() + "\n"), false);
-    try (SocketDeadline _ = SocketDeadline.start(channel, CLOSE_TIMEOUT)) {
-      duplex.shutdownOutput();
-      for (int drained = 0; drained < MAX_DRAIN_BYTES && in.hasMore(); drained++) {
-        in.next();
+  private void release() {
+    synchronized (this) {
+      closed = true;
+      deadline.destroy();
+      if (worker != null && worker != Thread.currentThread()) {
+        worker.interrupt();
       }
     }
+    onClose.accept(this);
   }
 }

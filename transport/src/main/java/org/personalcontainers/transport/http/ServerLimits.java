@@ -16,7 +16,7 @@ import java.time.Duration;
  * @param handshake the time from connecting to identifying the peer
  * @param idle the time between requests
  * @param request the time from the first to the last byte of a request
- * @param response the time for the client to read the response
+ * @param response the time for the client to read the response, or one write of a stream
  */
 public record ServerLimits(
     int connections,
@@ -30,20 +30,26 @@ public record ServerLimits(
     Duration request,
     Duration response) {
 
-  /** No request of this product has more headers. */
-  static final int MAX_HEADERS = 64;
-
   /** One incoming and one outgoing TLS record, each with its plaintext. */
-  private static final int TLS_BUFFERS = 4 * 17 * 1024;
+  private static final int TLS_BUFFERS = 4 * 20 * 1024;
 
   public ServerLimits {
     if (connections < 1 || connectionsPerAddress < 1 || headBytes < 64) {
       throw new IllegalArgumentException("the limits must allow at least one small request");
     }
-    if (unauthenticatedBodyBytes > BodyBudget.unauthenticatedShare(totalBodyBytes)
+    if (unauthenticatedBodyBytes > unauthenticatedShare(totalBodyBytes)
         || bodyBytes > totalBodyBytes) {
       throw new IllegalArgumentException("the limit for one body exceeds the limit for all bodies");
     }
+  }
+
+  static int unauthenticatedShare(int totalBodyBytes) {
+    return totalBodyBytes / 4;
+  }
+
+  /** Returns the limit for streamed responses, which leaves most connections for requests. */
+  int streams() {
+    return Math.max(1, connections / 4);
   }
 
   /** Returns limits for a daemon with a 32 MB heap. */
@@ -63,15 +69,11 @@ public record ServerLimits(
 
   /**
    * Returns the calculated maximum memory of all connections: buffers, heads, TLS records and
-   * bodies, which are copied once while they grow.
+   * bodies, which a handler typically copies once.
    */
   public long maxMemoryBytes() {
-    long perConnection =
-        ConnectionInput.BUFFER_BYTES
-            + ServerConnection.WRITE_CHUNK_BYTES
-            + 4L * headBytes
-            + TLS_BUFFERS;
-    long bodies = (long) totalBodyBytes + BodyBudget.unauthenticatedShare(totalBodyBytes);
+    long perConnection = 4L * headBytes + TLS_BUFFERS;
+    long bodies = (long) totalBodyBytes + unauthenticatedShare(totalBodyBytes);
     return connections * perConnection + 2 * bodies;
   }
 }

@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.json.JsonCodec;
 
 /**
  * The response of a handler.
@@ -63,10 +66,16 @@ public record ServerResponse(
         status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Returns an {@link ApiError} with the status of its code. */
+  public static ServerResponse error(ErrorCode code, String message) {
+    return json(code.status(), JsonCodec.of(ApiError.class).write(ApiError.of(code, message, "")));
+  }
+
   /** Returns a 429 response. */
-  public static ServerResponse tooManyRequests(Duration wait, String text) {
+  public static ServerResponse tooManyRequests(Duration wait, String message) {
     long seconds = wait.plusNanos(999_999_999).toSeconds();
-    return text(429, text).withHeader("Retry-After", String.valueOf(seconds));
+    return error(ErrorCode.RATE_LIMITED, message)
+        .withHeader("Retry-After", String.valueOf(seconds));
   }
 
   /** Returns a 200 response whose body is written while the client reads it. */

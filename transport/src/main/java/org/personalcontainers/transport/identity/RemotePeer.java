@@ -27,6 +27,11 @@ public sealed interface RemotePeer {
   /** A peer that presented no certificate. */
   record Anonymous() implements RemotePeer {}
 
+  /** Returns whether the peer has a cluster certificate or uses a Unix socket. */
+  default boolean isAuthenticated() {
+    return this instanceof Certified || this instanceof LocalUser;
+  }
+
   /** Describes the peer for use in messages. */
   default String describe() {
     return switch (this) {

@@ -149,8 +149,10 @@ class MutualTlsAcceptorTest {
       for (int i = 0; i < 3; i++) {
         plain("127.0.0.9");
       }
+      long before = RefusalLog.PROCESS.count(RefusalLog.Reason.CONNECTION_LIMIT);
       Socket fourth = plain("127.0.0.9");
       eventually("the connection is closed", () -> isClosed(fourth));
+      assertEquals(before + 1, RefusalLog.PROCESS.count(RefusalLog.Reason.CONNECTION_LIMIT));
       assertFalse(isClosed(clients.getFirst()));
       assertAcceptsMember(acceptor, "127.0.0.2");
     }

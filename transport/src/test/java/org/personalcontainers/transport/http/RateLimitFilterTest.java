@@ -62,7 +62,7 @@ class RateLimitFilterTest {
     exhaustLimit("192.168.1.99");
     ServerResponse rejected = send("192.168.1.99");
     Duration wait = rejected.retryAfter().orElseThrow();
-    assertTrue(rejected.body().length < 100, new String(rejected.body(), StandardCharsets.UTF_8));
+    assertTrue(rejected.body().length < 150, new String(rejected.body(), StandardCharsets.UTF_8));
     advance(wait.minusNanos(1));
     assertEquals(429, send("192.168.1.99").status());
     advance(Duration.ofNanos(1));

@@ -2,6 +2,7 @@ package org.personalcontainers.transport.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.json.JsonCodec;
 
 /** A client that sends arbitrary bytes. */
 record RawClient(SocketChannel channel) implements AutoCloseable {
@@ -28,6 +31,25 @@ record RawClient(SocketChannel channel) implements AutoCloseable {
   /** Reads until the server closes the connection. */
   String readAll() throws IOException {
     return new String(Channels.newInputStream(channel).readAllBytes(), ISO_8859_1);
+  }
+
+  /** Reads until the text has arrived, and returns everything up to its end. */
+  String readUntil(String text) throws IOException {
+    StringBuilder received = new StringBuilder();
+    while (received.indexOf(text) < 0) {
+      int next = Channels.newInputStream(channel).read();
+      if (next < 0) {
+        throw new EOFException("the connection was closed after: " + received);
+      }
+      received.append((char) next);
+    }
+    return received.toString();
+  }
+
+  /** Returns the error in the body of a response. */
+  static ApiError error(String response) {
+    String body = response.substring(response.indexOf("\r\n\r\n") + 4);
+    return JsonCodec.of(ApiError.class).read(body.getBytes(ISO_8859_1));
   }
 
   /** Returns the status of the response, or 0 if there is none. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 
 /** Sends malformed and slow requests. After each attack, a legitimate request must succeed. */
 @Timeout(120)
@@ -133,16 +134,30 @@ class ServerAbuseTest {
     serveInstead(limits(LONG, SHORT, LONG), request -> ServerResponse.json(request.body()));
     try (RawClient raw = raw()) {
       long start = System.nanoTime();
-      raw.send(GET);
+      raw.send(GET + "A: ");
       RawClient.eventually("the connection is closed", () -> isClosedAfterWrite(raw));
       assertTrue(System.nanoTime() - start >= SHORT.toNanos());
     }
     assertEquals(List.of(), handled);
   }
 
+  @Test
+  void timesOutSlowHeadersOfSecondRequest() throws IOException {
+    serveInstead(limits(LONG, Duration.ofSeconds(2), LONG), _ -> ServerResponse.noContent());
+    try (RawClient raw = raw()) {
+      raw.send(GET + "\r\n");
+      assertEquals(204, RawClient.status(raw.readUntil("\r\n\r\n")));
+      long before = RefusalLog.PROCESS.count(RefusalLog.Reason.TIMEOUT);
+      raw.send(GET);
+      assertEquals("", raw.readAll());
+      assertEquals(before + 1, RefusalLog.PROCESS.count(RefusalLog.Reason.TIMEOUT));
+    }
+    serveInstead(limits(LONG, LONG, LONG), request -> ServerResponse.json(request.body()));
+  }
+
   private static boolean isClosedAfterWrite(RawClient raw) {
     try {
-      raw.send("A:\r\n".substring((int) (System.nanoTime() & 1)));
+      raw.send("a");
       return false;
     } catch (IOException e) {
       return true;
@@ -250,6 +265,30 @@ class ServerAbuseTest {
     }
   }
 
+  /** An interrupt could abort a change halfway, and a freed slot would let handlers pile up. */
+  @Test
+  void handlerKeepsItsSlotAfterClientDisconnects() throws Exception {
+    CountDownLatch resume = new CountDownLatch(1);
+    CountDownLatch finished = new CountDownLatch(1);
+    serveInstead(
+        limits(LONG, LONG, LONG),
+        request -> {
+          if (request.path().equals("/held")) {
+            resume.await();
+            finished.countDown();
+          }
+          return ServerResponse.json(request.body());
+        });
+    try (RawClient raw = raw()) {
+      raw.send("POST /held HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\na");
+      RawClient.eventually("the request is in progress", () -> handled.size() == 1);
+    }
+    assertEquals(200, status(GET + "\r\n"));
+    RawClient.eventually("only the first connection remains", () -> server.connections() == 1);
+    resume.countDown();
+    finished.await();
+  }
+
   @Test
   void closeInterruptsHandlers() throws Exception {
     CountDownLatch waiting = new CountDownLatch(1);
@@ -284,13 +323,5 @@ class ServerAbuseTest {
     ServerLimits doubled =
         new ServerLimits(128, 16, 8192, 1 << 20, 256 << 10, 4 << 20, LONG, LONG, LONG, LONG);
     assertTrue(doubled.maxMemoryBytes() > max, "the bound must grow with the connection limit");
-  }
-
-  /** Memory is allocated for the bytes received, not for the announced length. */
-  @Test
-  void doesNotAllocateAnnouncedLength() throws IOException {
-    byte[] bytes =
-        new ConnectionInput(new java.io.ByteArrayInputStream(new byte[10])).readUpTo(1 << 30);
-    assertEquals(10, bytes.length);
   }
 }

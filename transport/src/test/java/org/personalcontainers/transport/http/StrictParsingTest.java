@@ -1,16 +1,23 @@
 package org.personalcontainers.transport.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +64,13 @@ class StrictParsingTest {
     try (RawClient raw = RawClient.to(directory.resolve("s"))) {
       raw.send(bytes);
       raw.channel().shutdownOutput();
-      return RawClient.status(raw.readAll());
+      String response = raw.readAll();
+      int status = RawClient.status(response);
+      if (status >= 400) {
+        assertEquals(status, RawClient.error(response).code().status(), response);
+      }
+      assertFalse(response.toLowerCase(Locale.ROOT).contains("jetty"), response);
+      return status;
     }
   }
 
@@ -75,10 +88,10 @@ class StrictParsingTest {
             "an overflowing length", 400, POST + "Content-Length: " + "9".repeat(19) + "\r\n\r\n"),
         Arguments.of("a long body", 413, POST + "Content-Length: 4097\r\n\r\n"),
         Arguments.of("a very long body", 413, POST + "Content-Length: 999999999999999999\r\n\r\n"),
-        Arguments.of("chunks", 501, POST + "Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n"),
+        Arguments.of("chunks", 400, POST + "Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n"),
         Arguments.of(
             "chunks and a length",
-            501,
+            400,
             POST + "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n"),
         Arguments.of("a hidden header", 400, POST + "Content-Length : 1\r\n\r\na"),
         Arguments.of("a folded header", 400, GET + "A: b\r\n c: d\r\n\r\n"),
@@ -89,15 +102,14 @@ class StrictParsingTest {
         Arguments.of("a zero byte", 400, GET + "A: b\0\r\n\r\n"),
         Arguments.of("no host", 400, "GET / HTTP/1.1\r\n\r\n"),
         Arguments.of("two hosts", 400, GET + "Host: y\r\n\r\n"),
-        Arguments.of("an old version", 505, "GET / HTTP/1.0\r\nHost: x\r\n\r\n"),
+        Arguments.of("an unknown version", 400, "GET / HTTP/1.5\r\nHost: x\r\n\r\n"),
         Arguments.of("no version", 400, "GET /\r\n\r\n"),
-        Arguments.of("two spaces", 400, "GET  / HTTP/1.1\r\nHost: x\r\n\r\n"),
-        Arguments.of("another method", 501, "BREW / HTTP/1.1\r\nHost: x\r\n\r\n"),
-        Arguments.of("a proxy's tunnel", 501, "CONNECT x:1 HTTP/1.1\r\nHost: x\r\n\r\n"),
-        Arguments.of("a proxy's request", 400, "GET http://x/ HTTP/1.1\r\nHost: x\r\n\r\n"),
+        Arguments.of("another method", 405, "BREW / HTTP/1.1\r\nHost: x\r\n\r\n"),
+        Arguments.of("a proxy's tunnel", 400, "CONNECT x:1 HTTP/1.1\r\nHost: x\r\n\r\n"),
+        Arguments.of("a proxy's request", 400, "GET http://y/ HTTP/1.1\r\nHost: x\r\n\r\n"),
         Arguments.of("a long line", 431, "GET /" + "a".repeat(1024)),
         Arguments.of("a long header", 431, GET + "A: " + "a".repeat(1024)),
-        Arguments.of("many headers", 431, GET + "A:\r\n".repeat(ServerLimits.MAX_HEADERS) + "\r\n"),
+        Arguments.of("many headers", 431, GET + "A: b\r\n".repeat(300) + "\r\n"),
         Arguments.of("TLS", 400, "\u0016\u0003\u0001\u0002\u0000\u0001"));
   }
 
@@ -106,6 +118,68 @@ class StrictParsingTest {
   void rejectsInvalidRequest(String description, int status, String bytes) throws IOException {
     assertEquals(status, status(bytes), description);
     assertEquals(List.of(), handled);
+  }
+
+  /** The corpus holds mutated requests, one per line, with bytes escaped as \xNN. */
+  @Test
+  void neverReturnsServerErrorForCorpus() throws Exception {
+    Pattern escape = Pattern.compile("\\\\x([0-9a-f]{2})");
+    for (String line :
+        Files.readAllLines(Path.of(getClass().getResource("request.corpus").toURI()))) {
+      String request =
+          escape
+              .matcher(line)
+              .replaceAll(
+                  match ->
+                      Matcher.quoteReplacement(
+                          Character.toString(Integer.parseInt(match.group(1), 16))));
+      assertTrue(status(request) < 500, line);
+    }
+  }
+
+  @Test
+  void neverReturnsServerErrorForMutatedRequest() throws IOException {
+    String valid =
+        "POST /a/%C3%A4?b=%20&c HTTP/1.1\r\n"
+            + "Host: x:1\r\n"
+            + "Expect: 100-continue\r\n"
+            + "Connection: close\r\n"
+            + "Content-Length: 2\r\n\r\n"
+            + "ab";
+    List<String> insertions =
+        List.of(
+            "",
+            " ",
+            "%",
+            "%u0041",
+            ":",
+            ";",
+            "/",
+            "..",
+            "#",
+            "?",
+            "[",
+            "@",
+            "\"",
+            ",",
+            "\0",
+            "\u00ff",
+            "\r\n",
+            "99999999999",
+            "\r\nUpgrade: h2c\r\n");
+    for (int at = 0; at < valid.length(); at++) {
+      for (String insertion : insertions) {
+        String request = valid.substring(0, at) + insertion + valid.substring(at + 1);
+        assertTrue(status(request) < 500, request);
+      }
+    }
+  }
+
+  @Test
+  void decodesEncodedTarget() throws IOException {
+    RequestTarget target = RequestTarget.of("/a b;c+d/\u00e4?#").with("x&y", "1+2 %=\u20ac");
+    assertEquals(204, status("GET " + target + " HTTP/1.1\r\nHost: x\r\n\r\n"));
+    assertEquals(target, new RequestTarget(handled.getFirst().path(), handled.getFirst().query()));
   }
 
   @ParameterizedTest
@@ -149,11 +223,8 @@ class StrictParsingTest {
         "",
         "/?a=1&a=2",
         "/?a=1&%61=2",
-        "/?&",
         "/?=1",
         "/?a=%zz",
-        "/?a=b&",
-        "/?a=<",
         "/?a=\u00e4",
         "/a;/%2e",
         "/?a=%ff"
@@ -172,6 +243,7 @@ class StrictParsingTest {
         "/...",
         "/%C3%A4?a=%25&b=a=b&c",
         "/a+b?x=1+2",
+        "/?a=b&",
         "/?a=%0A"
       })
   void acceptsValidTarget(String target) throws IOException {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +23,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.TestCluster;
@@ -227,8 +230,10 @@ class TlsServerAbuseTest {
         clients.add(plain(server));
       }
       RawClient.eventually("six clients are connected", () -> server.connections() == 6);
+      long before = RefusalLog.PROCESS.count(RefusalLog.Reason.CONNECTION_LIMIT);
       try (Socket seventh = plain(server)) {
         assertTrue(isClosed(seventh));
+        assertTrue(RefusalLog.PROCESS.count(RefusalLog.Reason.CONNECTION_LIMIT) > before);
       }
       for (Socket socket : clients) {
         socket.close();
@@ -284,6 +289,7 @@ class TlsServerAbuseTest {
                 server.address(), () -> unauthenticated, new ExpectedPeer.AnyKey())) {
       assertEquals(200, client.call("POST", "/", new byte[1024], LONG).status());
       assertEquals(413, client.call("POST", "/", new byte[1025], LONG).status());
+      assertEquals(413, client.call("POST", "/", new byte[300 * 1024], LONG).status());
       assertStillServesMembers(server);
     }
   }
@@ -300,6 +306,33 @@ class TlsServerAbuseTest {
         assertTrue(failure.toString().contains("timed out after 400 ms"), failure.toString());
         assertTrue(System.nanoTime() - start >= SHORT.toNanos());
       }
+    }
+  }
+
+  @Test
+  void logsRefusalsWithAddress() throws IOException {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    RefusalLog.PROCESS.logTo(lines::add);
+    InetAddress from = InetAddress.ofLiteral("127.0.0.77");
+    RequestHandler deny = _ -> ServerResponse.error(ErrorCode.FORBIDDEN, "no");
+    try (BoundedHttpServer server =
+            BoundedHttpServer.tls(ANY, () -> agent, ServerLimits.forDaemon(), deny);
+        SSLSocket client = handshake(server, manager, from);
+        Socket plaintext = plain(server, from)) {
+      client
+          .getOutputStream()
+          .write("GET /a?secret=1 HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+      String expected =
+          "refused request from 127.0.0.77 (forbidden): port %d: manager pi2 sent GET /a"
+              .formatted(server.address().getPort());
+      RawClient.eventually("the request is logged", () -> lines.contains(expected));
+      long before = RefusalLog.PROCESS.count(RefusalLog.Reason.TLS_HANDSHAKE);
+      plaintext.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+      RawClient.eventually(
+          "the handshake is counted",
+          () -> RefusalLog.PROCESS.count(RefusalLog.Reason.TLS_HANDSHAKE) > before);
+    } finally {
+      RefusalLog.PROCESS.logTo(_ -> {});
     }
   }
 

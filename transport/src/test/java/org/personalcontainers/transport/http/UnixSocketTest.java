@@ -61,7 +61,7 @@ class UnixSocketTest {
         BoundedHttpClient client = BoundedHttpClient.unix(socket())) {
       ClientResponse response = client.get("/", TIMEOUT);
       assertEquals(429, response.status());
-      assertEquals("try again later", response.text());
+      assertEquals("try again later", response.errorMessage());
       assertEquals(Optional.of(Duration.ofSeconds(2)), response.retryAfter());
     }
     try (BoundedHttpServer _ = server(request -> ServerResponse.noContent());
@@ -78,6 +78,20 @@ class UnixSocketTest {
         assertEquals(200, client.get("/v1/" + i, TIMEOUT).status());
         assertEquals(1, server.connections());
       }
+    }
+  }
+
+  @Test
+  void passesHeadersInBothDirections() throws IOException {
+    try (BoundedHttpServer _ =
+            server(
+                request ->
+                    ServerResponse.noContent()
+                        .withHeader("Cache-Control", request.header("X-Word").orElseThrow()));
+        RawClient client = RawClient.to(socket())) {
+      client.send("GET / HTTP/1.1\r\nHost: x\r\nx-WORD: a\r\nX-word: b\r\n\r\n");
+      assertEquals(
+          "HTTP/1.1 204 No Content\r\nCache-Control: a,b\r\n\r\n", client.readUntil("\r\n\r\n"));
     }
   }
 
@@ -149,7 +163,9 @@ class UnixSocketTest {
         };
     try (BoundedHttpServer _ = server(failing);
         BoundedHttpClient client = BoundedHttpClient.unix(socket())) {
-      assertEquals(500, client.get("/bad", TIMEOUT).status());
+      ClientResponse failed = client.get("/bad", TIMEOUT);
+      assertEquals(500, failed.status());
+      assertEquals("internal server error; see the server log for details", failed.errorMessage());
       assertEquals(204, client.get("/good", TIMEOUT).status());
     }
   }
