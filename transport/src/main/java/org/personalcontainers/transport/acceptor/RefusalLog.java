@@ -1,13 +1,13 @@
 package org.personalcontainers.transport.acceptor;
 
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * Counts and logs refused connections, joins and requests. Every refusal is counted. In one minute,
@@ -53,7 +53,7 @@ public final class RefusalLog {
   }
 
   private final LongSupplier nanos;
-  private final List<Tally> tallies = Stream.of(Reason.values()).map(_ -> new Tally()).toList();
+  private final Map<Reason, Tally> tallies = new EnumMap<>(Reason.class);
   private volatile Consumer<String> output = _ -> {};
 
   RefusalLog(LongSupplier nanos) {
@@ -74,7 +74,7 @@ public final class RefusalLog {
   public void record(Reason reason, String peer, String detail) {
     long suppressed;
     synchronized (this) {
-      Tally tally = tallies.get(reason.ordinal());
+      Tally tally = tally(reason);
       tally.total++;
       long now = nanos.getAsLong();
       if (tally.loggedPeers.isEmpty() || now - tally.windowStart >= WINDOW.toNanos()) {
@@ -99,7 +99,11 @@ public final class RefusalLog {
   }
 
   public synchronized long count(Reason reason) {
-    return tallies.get(reason.ordinal()).total;
+    return tally(reason).total;
+  }
+
+  private Tally tally(Reason reason) {
+    return tallies.computeIfAbsent(reason, _ -> new Tally());
   }
 
   /** Keeps printable ASCII only, so that a peer cannot forge lines or control a terminal. */

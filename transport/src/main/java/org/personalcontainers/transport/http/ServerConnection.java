@@ -220,7 +220,7 @@ final class ServerConnection {
     synchronized (this) {
       closed = true;
       deadline.destroy();
-      if (worker != null && worker != Thread.currentThread()) {
+      if (worker != null && !worker.equals(Thread.currentThread())) {
         worker.interrupt();
       }
     }

@@ -140,12 +140,15 @@ class StrictParsingTest {
   @Test
   void neverReturnsServerErrorForMutatedRequest() throws IOException {
     String valid =
-        "POST /a/%C3%A4?b=%20&c HTTP/1.1\r\n"
-            + "Host: x:1\r\n"
-            + "Expect: 100-continue\r\n"
-            + "Connection: close\r\n"
-            + "Content-Length: 2\r\n\r\n"
-            + "ab";
+        String.join(
+            "\r\n",
+            "POST /a/%C3%A4?b=%20&c HTTP/1.1",
+            "Host: x:1",
+            "Expect: 100-continue",
+            "Connection: close",
+            "Content-Length: 2",
+            "",
+            "ab");
     List<String> insertions =
         List.of(
             "",
