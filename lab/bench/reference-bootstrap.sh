@@ -55,7 +55,7 @@ table inet personal_containers {
     iif lo accept
     ct state established,related accept
     ip saddr @nodes4 accept
-    tcp dport { 2377, 7672-7673, 7946, 24007-24008, 49152-60999 } drop
+    tcp dport { 2377, 7672-7673, 7946, 24007-24135 } drop
     udp dport { 4789, 7946 } drop
   }
 }
@@ -81,7 +81,7 @@ Wants=glusterd.service
 What=${names[$1]}:/docker
 Where=/opt/docker
 Type=glusterfs
-Options=_netdev,backup-volfile-servers=${names[0]}:${names[1]}:${names[2]}
+Options=_netdev,nosuid,nodev,backup-volfile-servers=${names[0]}:${names[1]}:${names[2]}
 TimeoutSec=60
 [Install]
 WantedBy=multi-user.target

@@ -53,6 +53,13 @@ services:
       - --metrics.prometheus=true
       - --global.checkNewVersion=false
       - --global.sendAnonymousUsage=false
+    # Traefik parses untrusted requests. Swarm ignores no-new-privileges, but a process cannot gain
+    # a capability that was dropped here.
+    cap_drop: [ALL]
+    cap_add: [NET_BIND_SERVICE]
+    read_only: true
+    # The buffering middleware stores large bodies here.
+    tmpfs: ["/tmp:size=64m"]
     # Host mode preserves the client's IP address.
     ports:
       - {target: 80, published: 80, mode: host}

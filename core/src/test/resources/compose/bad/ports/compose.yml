@@ -21,7 +21,7 @@ services:
       - "22:22"
       - 7000-7700:80
       - "4789:81/udp"
-      - {target: 82, published: 49407}
+      - {target: 82, published: 24135}
       - {target: 22, published: 22, mode: host}
       - "4789:83"
       - "123456:84"

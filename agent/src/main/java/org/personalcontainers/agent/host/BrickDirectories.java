@@ -196,6 +196,8 @@ final class BrickDirectories {
       return new DaemonResult.Rejected(
           brick + " has brick ID " + existingId.get() + ", expected " + location.id());
     }
+    // Users must not reach the volume's files, such as setuid programs, around the mount's options.
+    files.createPrivateDirectory(location.root().value());
     if (existingId.isEmpty()) {
       files.write(marker, location.id() + "\n");
     }

@@ -15,13 +15,13 @@ final class GlusterdUnitConfigurer {
   private static final String UNIT = "glusterd.service";
 
   /**
-   * Sets the peer timeout and the brick port range. The firewall restricts that range, and the
-   * other ten thousand ports remain available to applications. The packaged unit sets other
-   * environment variables.
+   * Sets the peer timeout and the brick port range. The firewall blocks that range for containers
+   * and users whatever the destination, so it must not overlap the ephemeral ports as Gluster's
+   * default range does. The packaged unit sets other environment variables.
    */
   private static final String OPTIONS =
       "GLUSTERD_OPTIONS=--xlator-option=management.transport.tcp-user-timeout=10"
-          + " --xlator-option=management.max-port=49407";
+          + " --xlator-option=management.base-port=24009 --xlator-option=management.max-port=24135";
 
   /** Matches the exact name, because mount clients are named glusterfs. */
   private static final String STOP_BRICKS = "pkill -x glusterfsd";

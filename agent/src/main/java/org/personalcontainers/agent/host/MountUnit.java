@@ -187,7 +187,7 @@ record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> 
     What=%4$s:/%1$s
     Where=%2$s
     Type=glusterfs
-    Options=_netdev%5$s
+    Options=_netdev,nosuid,nodev%5$s
     TimeoutSec=60
     """
         .formatted(
@@ -213,7 +213,7 @@ record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> 
     What=%1$s
     Where=%2$s
     Type=none
-    Options=bind
+    Options=bind,nosuid,nodev
     """
         .formatted(unitValue(directory), unitValue(mountPoint));
   }

@@ -26,10 +26,33 @@ final class NftablesFirewall {
       List.of("nft", "-j", "list", "table", "inet", "personal_containers");
 
   /** The number of rules in the chains below. */
-  static final int RULE_COUNT = 13;
+  static final int RULE_COUNT = 18;
 
   /** Matches the addresses of one set in the rules file. */
   private static final Pattern ELEMENTS = Pattern.compile("elements = \\{ ([^}]*) }");
+
+  /** Drops traffic to the ports that only cluster nodes can use. */
+  private static final String INTERNAL =
+      """
+        chain internal {
+          tcp dport { 2377, 7672-7673, 7946, 24007-24135 } drop
+          udp dport { 4789, 7946 } drop
+        }
+      """;
+
+  /**
+   * Drops packets from containers that claim a node's address: they arrive on a bridge that does
+   * not lead to that node. This comes before connection tracking, because a spoofed packet could
+   * make the next one look like a reply.
+   */
+  private static final String PREROUTING =
+      """
+        chain prerouting {
+          type filter hook prerouting priority raw; policy accept;
+          meta iifkind "bridge" ip saddr @nodes4 fib saddr . iif oif missing drop
+          meta iifkind "bridge" ip6 saddr @nodes6 fib saddr . iif oif missing drop
+        }
+      """;
 
   /**
    * Replies to connections that this node opened are always accepted. Inbound connections are
@@ -43,27 +66,39 @@ final class NftablesFirewall {
           ct state established,related ct direction reply accept
           ip saddr @nodes4 accept
           ip6 saddr @nodes6 accept
-          tcp dport { 2377, 7672-7673, 7946, 24007-24008, 49152-49407 } drop
-          udp dport { 4789, 7946 } drop
+          jump internal
         }
       """;
 
   /**
    * Filters container traffic before NAT gives it the node's address, with which other nodes would
-   * trust it. A node can route traffic between other nodes, but a packet from a Docker bridge with
-   * a node's source address is spoofed.
+   * trust it. Nodes can have addresses that the cluster does not know, so this applies to every
+   * destination except local containers. A node can still route traffic between other nodes.
    */
   private static final String FORWARD =
       """
         chain forward {
           type filter hook forward priority filter - 5; policy accept;
           ct state established,related ct direction reply accept
-          iifname != "docker*" iifname != "br-*" ip saddr @nodes4 accept
-          iifname != "docker*" iifname != "br-*" ip6 saddr @nodes6 accept
-          ip daddr @nodes4 tcp dport { 2377, 7672-7673, 7946, 24007-24008, 49152-49407 } drop
-          ip daddr @nodes4 udp dport { 4789, 7946 } drop
-          ip6 daddr @nodes6 tcp dport { 2377, 7672-7673, 7946, 24007-24008, 49152-49407 } drop
-          ip6 daddr @nodes6 udp dport { 4789, 7946 } drop
+          ip saddr @nodes4 accept
+          ip6 saddr @nodes6 accept
+          ip daddr @nodes4 jump internal
+          ip6 daddr @nodes6 jump internal
+          oifname != "docker*" oifname != "br-*" jump internal
+        }
+      """;
+
+  /**
+   * Lets only root connect to Gluster, which trusts the user ID that a client claims, and send
+   * VXLAN packets. The kernel's own VXLAN packets have no user ID, so they do not match.
+   */
+  private static final String OUTPUT =
+      """
+        chain output {
+          type filter hook output priority filter - 5; policy accept;
+          meta skuid 0 accept
+          tcp dport 24007-24135 tcp flags & (syn | ack) == syn reject with tcp reset
+          udp dport 4789 meta skuid != 0 drop
         }
       """;
 
@@ -181,8 +216,11 @@ final class NftablesFirewall {
         + "table inet personal_containers {\n"
         + set("nodes4", "ipv4_addr", nodes.stream().filter(IpAddress::isIpv4).toList())
         + set("nodes6", "ipv6_addr", nodes.stream().filter(node -> !node.isIpv4()).toList())
+        + INTERNAL
+        + PREROUTING
         + INPUT
         + FORWARD
+        + OUTPUT
         + "}\n";
   }
 

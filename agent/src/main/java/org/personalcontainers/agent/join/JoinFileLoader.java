@@ -2,6 +2,7 @@ package org.personalcontainers.agent.join;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.yaml.JoinFileResult;
 import org.personalcontainers.core.spec.yaml.JoinYaml;
 import org.personalcontainers.transport.disk.DurableFile;
@@ -57,10 +59,19 @@ public record JoinFileLoader(Path systemFile, Path bootFile, FileStorage storage
 
   /**
    * Imports the file from the boot partition, if any, and parses join.yml. An invalid file stays on
-   * the boot partition so that the operator can fix it.
+   * the boot partition so that the operator can fix it. A symbolic link there is invalid, because
+   * it could make root read any file and quote it in an error.
    */
   public Result load() throws IOException {
-    Optional<byte[]> provided = readFile(bootFile).filter(bytes -> !isImported(bytes));
+    if (Files.isSymbolicLink(bootFile)) {
+      String remedy = "replace it with a regular file";
+      return new Result.Invalid(
+          List.of(
+              new FileProblem(
+                  bootFile.toString(), 1, 1, KeyPath.ROOT, "the file is a symbolic link", remedy)));
+    }
+    Optional<byte[]> provided =
+        readFile(bootFile, LinkOption.NOFOLLOW_LINKS).filter(bytes -> !isImported(bytes));
     if (provided.isPresent()
         && parse(bootFile, provided.get()) instanceof JoinFileResult.Invalid(var problems)) {
       return new Result.Invalid(problems);
@@ -101,11 +112,11 @@ public record JoinFileLoader(Path systemFile, Path bootFile, FileStorage storage
     }
   }
 
-  private static Optional<byte[]> readFile(Path path) throws IOException {
-    if (!Files.isRegularFile(path)) {
+  private static Optional<byte[]> readFile(Path path, LinkOption... options) throws IOException {
+    if (!Files.isRegularFile(path, options)) {
       return Optional.empty();
     }
-    try (var in = Files.newInputStream(path)) {
+    try (var in = Files.newInputStream(path, options)) {
       return Optional.of(in.readNBytes(MAX_BYTES));
     }
   }
@@ -132,7 +143,9 @@ public record JoinFileLoader(Path systemFile, Path bootFile, FileStorage storage
    * import.
    */
   private void removeBootFile(byte[] content) throws IOException {
-    if (readFile(bootFile).filter(bytes -> Arrays.equals(bytes, content)).isPresent()) {
+    if (readFile(bootFile, LinkOption.NOFOLLOW_LINKS)
+        .filter(bytes -> Arrays.equals(bytes, content))
+        .isPresent()) {
       new DurableFile(bootFile, storage).remove();
     }
   }

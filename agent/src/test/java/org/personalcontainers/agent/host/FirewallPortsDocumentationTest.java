@@ -23,7 +23,7 @@ class FirewallPortsDocumentationTest {
   private static final Pattern INTERNAL_ROW =
       Pattern.compile("(?m)^\\| ([^|]+) \\| [^|]+ \\| (?:managers only|cluster nodes only) \\|");
 
-  /** Returns the port list from the rules. All chains use the same list. */
+  /** Returns the port list from the rules. */
   private static String restrictedPorts(String protocol) {
     List<String> lists =
         Pattern.compile(protocol + " dport \\{ ([^}]+) } drop")

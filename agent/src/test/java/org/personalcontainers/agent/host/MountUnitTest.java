@@ -41,7 +41,7 @@ class MountUnitTest {
     String text = of("/mnt/data", "pi1", "pi2", "pi3").text();
     assertTrue(text.contains("What=pi1:/data\n"), text);
     assertTrue(text.contains("backup-volfile-servers=pi2:pi3\n"), text);
-    assertTrue(of("/mnt/data", "pi1").text().contains("Options=_netdev\n"), text);
+    assertTrue(of("/mnt/data", "pi1").text().contains("Options=_netdev,nosuid,nodev\n"), text);
   }
 
   /** A mount that starts before the bricks fails permanently. */

@@ -86,7 +86,11 @@ class NftablesFirewallTest {
   @Test
   void ruleCountMatchesGeneratedRules() {
     String rules = NftablesFirewall.rules(NODES);
-    long written = rules.lines().filter(line -> line.matches(".* (accept|drop)")).count();
+    long written =
+        rules
+            .lines()
+            .filter(line -> line.matches(".* (accept|drop|jump internal|tcp reset)"))
+            .count();
     assertEquals(NftablesFirewall.RULE_COUNT, written);
   }
 
@@ -95,10 +99,8 @@ class NftablesFirewallTest {
   void dropsContainerTrafficToInternalPorts() {
     String rules = NftablesFirewall.rules(NODES);
     String forward = rules.substring(rules.indexOf("hook forward"));
-    for (String nodes : List.of("ip daddr @nodes4", "ip6 daddr @nodes6")) {
-      for (String ports : List.of("tcp dport { 2377, ", "udp dport { 4789, ")) {
-        assertTrue(forward.contains(nodes + " " + ports), rules);
-      }
+    for (String match : List.of("ip daddr @nodes4", "ip6 daddr @nodes6", "oifname != \"br-*\"")) {
+      assertTrue(forward.contains(match + " jump internal"), rules);
     }
   }
 

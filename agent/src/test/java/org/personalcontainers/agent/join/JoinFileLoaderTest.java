@@ -51,6 +51,15 @@ class JoinFileLoaderTest {
     assertEquals(new JoinFileLoader.Result.Absent(), read());
   }
 
+  @Test
+  void rejectsSymlinkOnBootPartition() throws IOException {
+    write(directory.resolve("other"), TEXT.formatted("other"));
+    Files.createSymbolicLink(boot, directory.resolve("other"));
+    String problems = assertInstanceOf(JoinFileLoader.Result.Invalid.class, read()).toString();
+    assertTrue(problems.contains("is a symbolic link"), problems);
+    assertFalse(Files.exists(systemFile));
+  }
+
   /** Simulates a partition that is mounted read-only. */
   @Test
   void importsUndeletableFileOnlyOnce() throws IOException {

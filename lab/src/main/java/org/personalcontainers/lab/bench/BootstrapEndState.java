@@ -16,7 +16,7 @@ final class BootstrapEndState {
       nft list table inet personal_containers > /dev/null
       systemctl -q is-enabled opt-docker.mount glusterd.service
       systemctl show -P KillMode glusterd.service | grep -qx process
-      systemctl show -P Environment glusterd.service | grep -q max-port=49407
+      systemctl show -P Environment glusterd.service | grep -q max-port=24135
       findmnt -n -t fuse.glusterfs /opt/docker > /dev/null
       tries=0
       until [ "$(stat -c %a /opt/docker/private)" = 2770 ]; do

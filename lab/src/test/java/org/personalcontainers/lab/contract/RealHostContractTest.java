@@ -49,7 +49,7 @@ class RealHostContractTest extends HostContract {
   private static final String OPEN_RULE =
       """
       set -e
-      chain="inet personal_containers input"
+      chain="inet personal_containers internal"
       handle=$(nft -a list chain $chain | sed -n 's/.*udp dport.* drop # handle //p')
       nft replace rule $chain handle $handle udp dport { 4789, 7946 } accept
       """;
@@ -137,7 +137,7 @@ class RealHostContractTest extends HostContract {
   void glusterdIsConfiguredFromFirstStart() {
     NodePorts node = nodes.fresh(1).getFirst();
     assertEquals(HostStatus.GlusterdUnit.CONFIGURED, awaitKnown(node.host()::status).glusterd());
-    String hasOption = "grep -q max-port=49407 /proc/$(systemctl show -P MainPID glusterd)/cmdline";
+    String hasOption = "grep -q max-port=24135 /proc/$(systemctl show -P MainPID glusterd)/cmdline";
     eventually(() -> lab.node(node.name()).run("sh", "-c", hasOption).ok());
   }
 

@@ -63,7 +63,14 @@ final class PendingHealLookup {
 
   private boolean tryMount(VolumeName volume, String mount) {
     List<String> command =
-        List.of("mount", "-t", "glusterfs", "-o", "aux-gfid-mount", "localhost:/" + volume, mount);
+        List.of(
+            "mount",
+            "-t",
+            "glusterfs",
+            "-o",
+            "aux-gfid-mount,nosuid,nodev",
+            "localhost:/" + volume,
+            mount);
     return outputOf(TIMEOUT, List.of("mkdir", "-p", mount)).isPresent()
         && outputOf(TIMEOUT, command).isPresent();
   }

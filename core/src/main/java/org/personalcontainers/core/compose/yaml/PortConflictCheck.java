@@ -83,8 +83,7 @@ final class PortConflictCheck {
             new ReservedPorts(Protocol.TCP, new Range(7946, 7946), "swarm"),
             new ReservedPorts(Protocol.UDP, new Range(7946, 7946), "swarm"),
             new ReservedPorts(Protocol.TCP, new Range(7670, 7674), "managers and agents"),
-            new ReservedPorts(Protocol.TCP, new Range(24_007, 24_008), "GlusterFS"),
-            new ReservedPorts(Protocol.TCP, new Range(49_152, 49_407), "GlusterFS"));
+            new ReservedPorts(Protocol.TCP, new Range(24_007, 24_135), "GlusterFS"));
 
     /** Returns the reserved ports that overlap the published range, if any. */
     static Optional<ReservedPorts> findOverlap(Protocol protocol, Range published) {
