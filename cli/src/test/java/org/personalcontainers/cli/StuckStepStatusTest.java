@@ -17,7 +17,7 @@ final class StuckStepStatusTest {
 
   @Test
   void stuckStepRequiresManualAction() throws Exception {
-    try (CliFixture fixture = CliFixture.of("mount-hangs", directory)) {
+    try (CliFixture fixture = CliFixture.of("mount-dead", directory)) {
       FakeClusterAccess cluster = fixture.apiFixture().cluster();
       cluster.stopExecutingSteps();
       NodeStep mount = (NodeStep) cluster.lastPass().orElseThrow().plan().steps().getFirst();
@@ -34,7 +34,7 @@ final class StuckStepStatusTest {
 
   @Test
   void showsRetriedStepWithReason() throws Exception {
-    try (CliFixture fixture = CliFixture.of("mount-hangs", directory)) {
+    try (CliFixture fixture = CliFixture.of("mount-dead", directory)) {
       FakeClusterAccess cluster = fixture.apiFixture().cluster();
       NodeStep mount = (NodeStep) cluster.lastPass().orElseThrow().plan().steps().getFirst();
       cluster.markDelayed(mount, new StepResult.Retry("no brick is reachable"));

@@ -165,7 +165,7 @@ final class LocalStorageStepExecutor {
     if (mount == null) {
       return StepResults.retry("nothing is mounted at " + step.mountPoint());
     }
-    if (mount.health() == MountStatus.Health.HUNG) {
+    if (mount.health() != MountStatus.Health.RESPONSIVE) {
       return StepResults.retry("the mount at " + step.mountPoint() + " is not responding");
     }
     return mount.tree() == MountStatus.Tree.COMPLETE

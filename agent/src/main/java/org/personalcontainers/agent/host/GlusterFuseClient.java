@@ -1,8 +1,6 @@
 package org.personalcontainers.agent.host;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
 import org.personalcontainers.core.spec.HostPath;
 
 /**
@@ -10,34 +8,14 @@ import org.personalcontainers.core.spec.HostPath;
  * as a dead mount, but it recovers a few seconds after the bricks are back.
  */
 final class GlusterFuseClient {
-  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(10);
-
-  /** Waits until the mount responds or the client process exits. */
-  private static final String AWAIT_SCRIPT =
-      """
-      while kill -0 "$1"; do
-        stat -- "$2" && exit
-        sleep 0.5
-      done
-      exit 1
-      """;
-
   private final NodeFileSystem files;
-  private final CommandRunner runner;
 
-  GlusterFuseClient(NodeFileSystem files, CommandRunner runner) {
+  GlusterFuseClient(NodeFileSystem files) {
     this.files = files;
-    this.runner = runner;
   }
 
-  /** Waits for the mount to recover, if its client process is alive. */
-  boolean awaitRecovery(HostPath mountPoint) throws IOException {
-    for (String pid : files.list("/proc")) {
-      if (serves(pid, mountPoint)) {
-        return awaitResponse(pid, mountPoint);
-      }
-    }
-    return false;
+  boolean isRunning(HostPath mountPoint) throws IOException {
+    return files.list("/proc").stream().anyMatch(pid -> serves(pid, mountPoint));
   }
 
   /**
@@ -56,11 +34,5 @@ final class GlusterFuseClient {
     } catch (IOException e) {
       return "";
     }
-  }
-
-  private boolean awaitResponse(String pid, HostPath mountPoint) {
-    List<String> argv = List.of("sh", "-c", AWAIT_SCRIPT, "sh", pid, mountPoint.value());
-    return runner.run(RECOVERY_TIMEOUT, argv) instanceof CommandRunner.Exited(int exitCode, _, _)
-        && exitCode == 0;
   }
 }

@@ -41,7 +41,7 @@ final class MountController {
     this.runner = runner;
     this.systemd = new SystemdClient(runner);
     this.tree = new VolumeDirectoryTree(runner);
-    this.client = new GlusterFuseClient(files, runner);
+    this.client = new GlusterFuseClient(files);
     this.restarter = new StaleMountContainerRestarter(files, runner);
     this.reload = new DeferredDaemonReload(systemd);
   }
@@ -51,11 +51,19 @@ final class MountController {
     MountTable table = table();
     TreeMap<HostPath, MountStatus> mounts = new TreeMap<>();
     for (HostPath mountPoint : mountPoints(table)) {
-      table
-          .at(mountPoint)
-          .ifPresent(source -> mounts.put(mountPoint, tree.observe(mountPoint, source)));
+      Optional<MountStatus.Source> source = table.at(mountPoint);
+      if (source.isPresent()) {
+        mounts.put(mountPoint, probe(mountPoint, source.get()));
+      }
     }
     return mounts;
+  }
+
+  private MountStatus probe(HostPath mountPoint, MountStatus.Source source) throws IOException {
+    MountStatus mount = tree.observe(mountPoint, source);
+    return mount.health() == MountStatus.Health.DISCONNECTED && !client.isRunning(mountPoint)
+        ? new MountStatus(source, MountStatus.Health.DEAD, mount.tree())
+        : mount;
   }
 
   private SortedSet<HostPath> mountPoints(MountTable table) throws IOException {
@@ -146,15 +154,13 @@ final class MountController {
           describe(existing.get()) + " is already mounted at " + unit.mountPoint());
     }
     installUnit(unit);
-    return isResponsive(unit) || awaitRecovery(unit) ? new DaemonResult.Done() : remount(unit);
-  }
-
-  /**
-   * Waiting for a live client is better than remounting, because containers keep the client that
-   * they started with.
-   */
-  private boolean awaitRecovery(MountUnit unit) throws IOException {
-    return client.awaitRecovery(unit.mountPoint()) && isResponsive(unit);
+    // A running client is never replaced: it can recover, and containers would keep using it.
+    return switch (probe(unit.mountPoint(), unit.source()).health()) {
+      case RESPONSIVE -> new DaemonResult.Done();
+      case SLOW, DISCONNECTED ->
+          new DaemonResult.Busy("the mount at " + unit.mountPoint() + " is not responding");
+      case DEAD -> remount(unit);
+    };
   }
 
   private DaemonResult mountFresh(MountUnit unit) throws IOException {

@@ -23,7 +23,7 @@ final class VolumeDirectoryTree {
   private static final List<String> SHARED = List.of("config", "logs", "services");
   private static final String PRIVATE = "private";
 
-  /** A dead mount never responds, and any process that accesses it can hang. */
+  /** A mount that takes longer is reported as slow. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(10);
@@ -62,7 +62,7 @@ final class VolumeDirectoryTree {
   /**
    * Probes the mount in a child process, which can hang. A process that hangs in the kernel cannot
    * be killed and ties up agent threads, so no second probe is sent to the same filesystem until it
-   * exits.
+   * exits. A mount that returns an error is reported as disconnected.
    */
   MountStatus observe(HostPath mountPoint, MountStatus.Source source) {
     List<String> argv = statCommand(mountPoint);
@@ -70,7 +70,7 @@ final class VolumeDirectoryTree {
         Optional.ofNullable(hungDevices.get(mountPoint)).filter(_ -> isRunning(argv));
     String device = previous.isPresent() ? deviceNumber(mountPoint) : UNKNOWN;
     if (previous.filter(device::equals).isPresent()) {
-      return hungMount(source);
+      return slowMount(source);
     }
     return switch (runner.run(PROBE_TIMEOUT, argv)) {
       case CommandRunner.Exited(int exitCode, String output, String stderr) -> {
@@ -79,7 +79,7 @@ final class VolumeDirectoryTree {
       }
       case CommandRunner.Failed failure -> {
         hungDevices.put(mountPoint, device);
-        yield hungMount(source);
+        yield slowMount(source);
       }
     };
   }
@@ -119,8 +119,8 @@ final class VolumeDirectoryTree {
         : UNKNOWN;
   }
 
-  private static MountStatus hungMount(MountStatus.Source source) {
-    return new MountStatus(source, MountStatus.Health.HUNG, MountStatus.Tree.INCOMPLETE);
+  private static MountStatus slowMount(MountStatus.Source source) {
+    return new MountStatus(source, MountStatus.Health.SLOW, MountStatus.Tree.INCOMPLETE);
   }
 
   private static MountStatus toMountStatus(
@@ -128,7 +128,7 @@ final class VolumeDirectoryTree {
     boolean responsive = lines.stream().anyMatch(line -> line.startsWith(mountPoint + "|"));
     return new MountStatus(
         source,
-        responsive ? MountStatus.Health.RESPONSIVE : MountStatus.Health.HUNG,
+        responsive ? MountStatus.Health.RESPONSIVE : MountStatus.Health.DISCONNECTED,
         lines.containsAll(expected(mountPoint))
             ? MountStatus.Tree.COMPLETE
             : MountStatus.Tree.INCOMPLETE);

@@ -34,13 +34,12 @@ class HangingMountTest {
   private static final CommandRunner.Result HEALTHY =
       new CommandRunner.Exited(0, "/opt/docker|2774|root|docker\n", "");
 
-  private static final String WAITED = "waited for 21";
   private static final String UNMOUNTED = "unmounted";
 
   @TempDir Path root;
   private final List<String> actions = new ArrayList<>();
-  private boolean responsive;
-  private boolean recovers;
+  private CommandRunner.Result stat =
+      new CommandRunner.Exited(1, "", "stat: endpoint is not connected");
   private boolean readyMarkerFound;
 
   @BeforeEach
@@ -63,16 +62,10 @@ class HangingMountTest {
 
   private CommandRunner.Result run(List<String> argv) {
     return switch (argv.getFirst()) {
-      case "stat" ->
-          responsive ? HEALTHY : new CommandRunner.Exited(1, "", "stat: endpoint is not connected");
-      case "sh" -> {
-        actions.add("waited for " + argv.get(4));
-        responsive = recovers;
-        yield new CommandRunner.Exited(recovers ? 0 : 1, "", "");
-      }
+      case "stat" -> stat;
       case "umount" -> {
         actions.add(UNMOUNTED);
-        responsive = true;
+        stat = HEALTHY;
         yield new CommandRunner.Exited(0, "", "");
       }
       case "systemctl" -> {
@@ -85,31 +78,36 @@ class HangingMountTest {
     };
   }
 
-  private List<String> mount() throws IOException {
-    CommandRunner runner = (_, argv, _) -> run(argv);
+  private void assertMount(MountStatus.Health observed, Class<? extends DaemonResult> result)
+      throws IOException {
+    write("etc/systemd/system/" + UNIT.name(), UNIT.text());
+    MountController mounts =
+        new MountController(new NodeFileSystem(root), (_, argv, _) -> run(argv));
     assertEquals(
-        new DaemonResult.Done(), new MountController(new NodeFileSystem(root), runner).mount(UNIT));
-    return actions;
+        List.of(observed), mounts.observe().values().stream().map(MountStatus::health).toList());
+    assertInstanceOf(result, mounts.mount(UNIT));
   }
 
   @Test
   void remountsImmediatelyWhenClientIsDead() throws IOException {
     addProcess("21", "glusterfs", CLIENT + "/mnt/other");
-    assertEquals(List.of(UNMOUNTED), mount());
+    assertMount(MountStatus.Health.DEAD, DaemonResult.Done.class);
+    assertEquals(List.of(UNMOUNTED), actions);
     assertTrue(readyMarkerFound);
   }
 
   @Test
-  void waitsForLiveClientToRecover() throws IOException {
-    recovers = true;
+  void keepsMountWhoseClientHasNoQuorum() throws IOException {
     addProcess("21", "glusterfs", CLIENT + "/opt/docker");
-    assertEquals(List.of(WAITED), mount());
+    assertMount(MountStatus.Health.DISCONNECTED, DaemonResult.Busy.class);
+    assertEquals(List.of(), actions);
   }
 
   @Test
-  void remountsWhenLiveClientDoesNotRecover() throws IOException {
-    addProcess("21", "glusterfs", CLIENT + "/opt/docker");
-    assertEquals(List.of(WAITED, UNMOUNTED), mount());
+  void keepsSlowMountEvenIfClientIsNotFound() throws IOException {
+    stat = new CommandRunner.Failed("timed out");
+    assertMount(MountStatus.Health.SLOW, DaemonResult.Busy.class);
+    assertEquals(List.of(), actions);
   }
 
   /** Otherwise the bind-mounted local directory would become immutable. */
@@ -127,7 +125,7 @@ class HangingMountTest {
         (_, argv, _) -> {
           actions.add(argv.getFirst());
           return Set.of("stat", "umount").contains(argv.getFirst())
-              ? new CommandRunner.Failed("timed out")
+              ? new CommandRunner.Exited(1, "", "Input/output error")
               : new CommandRunner.Exited(0, "", "");
         };
     MountController mounts = new MountController(new NodeFileSystem(root), busy);

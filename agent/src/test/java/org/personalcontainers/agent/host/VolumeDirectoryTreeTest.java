@@ -132,7 +132,7 @@ class VolumeDirectoryTreeTest {
     for (int i = 0; i < times; i++) {
       MountStatus mount =
           tree.observe(POINT, new MountStatus.Source.Volume(new VolumeName("docker")));
-      assertEquals(MountStatus.Health.HUNG, mount.health());
+      assertEquals(MountStatus.Health.SLOW, mount.health());
     }
   }
 

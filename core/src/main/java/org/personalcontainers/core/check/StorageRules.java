@@ -142,7 +142,14 @@ final class StorageRules {
   }
 
   private void checkMount(StorageStep.MountVolume mount, NodeStatus status) {
-    violations.requireKnown(status.mounts(), "mount status", mount);
+    violations
+        .requireKnown(status.mounts(), "mount status", mount)
+        .map(mounts -> mounts.get(mount.mountPoint()))
+        .filter(existing -> existing.health() != MountStatus.Health.DEAD)
+        .ifPresent(
+            _ ->
+                violations.add(
+                    PlanInvariant.INVALID_MOUNT, mount, "the existing mount is not dead"));
     boolean available =
         switch (mount.source()) {
           case MountStatus.Source.Volume(VolumeName name) ->

@@ -15,10 +15,18 @@ public record MountStatus(Source source, Health health, Tree tree) {
     record Other(String description) implements Source {}
   }
 
-  /** Whether the mount responded within the timeout. */
+  /** The result of probing the mount. Only a dead mount is replaced. */
   public enum Health {
     RESPONSIVE,
-    HUNG
+
+    /** The probe timed out, for example under load or during a heal. */
+    SLOW,
+
+    /** The client is running but returns errors, usually because it lacks a quorum of bricks. */
+    DISCONNECTED,
+
+    /** The mount returns errors and has no client process that could recover. */
+    DEAD
   }
 
   /** Whether the standard directories exist with the right owners and modes. */

@@ -34,6 +34,7 @@ final class MountSamples {
         directoryWithoutMarker(),
         directoriesWithoutMount(),
         directoriesInHungMount(),
+        replaceSlowMount(),
         mountsUnknown());
   }
 
@@ -113,9 +114,17 @@ final class MountSamples {
         PlanInvariant.INVALID_MOUNT,
         "create directories in a hung mount",
         converged()
-            .update(PI1, mounted(DOCKER, MountStatus.Health.HUNG))
+            .update(PI1, mounted(DOCKER, MountStatus.Health.SLOW))
             .plan(createDirectories(DOCKER)),
         converged().update(PI1, mounted(DOCKER)).plan(createDirectories(DOCKER)));
+  }
+
+  private static InvariantSample replaceSlowMount() {
+    return new InvariantSample(
+        PlanInvariant.INVALID_MOUNT,
+        "replace a slow mount",
+        converged().update(PI1, mounted(DOCKER, MountStatus.Health.SLOW)).plan(mount()),
+        converged().update(PI1, mounted(DOCKER, MountStatus.Health.DEAD)).plan(mount()));
   }
 
   private static InvariantSample mountsUnknown() {

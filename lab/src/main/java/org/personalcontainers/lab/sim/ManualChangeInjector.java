@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.sim;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,6 +43,7 @@ final class ManualChangeInjector {
       case UNMOUNTED -> atMount(machine.manually()::unmount);
       case TREE_REMOVED -> atMount(machine.manually()::removeTree);
       case MOUNT_CRASHED -> atMount(this::killClients);
+      case MOUNT_SLOW -> atMount(point -> machine.slowDownMount(point, Duration.ofSeconds(40)));
       case BRICKS_CRASHED -> {
         machine.crashBricks();
         yield ChangeResult.CHANGED;

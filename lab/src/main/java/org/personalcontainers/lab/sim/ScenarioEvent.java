@@ -97,6 +97,7 @@ sealed interface ScenarioEvent {
     BRICKS_CRASHED,
     GLUSTERD_CRASHED,
     HANDSHAKE_INTERRUPTED,
-    DOCKER_RESTARTED
+    DOCKER_RESTARTED,
+    MOUNT_SLOW
   }
 }

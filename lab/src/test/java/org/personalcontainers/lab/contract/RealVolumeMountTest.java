@@ -101,12 +101,12 @@ class RealVolumeMountTest {
         .isPresent();
   }
 
-  private static boolean hangs(NodePorts node) {
+  private static boolean hasHealth(NodePorts node, MountStatus.Health health) {
     return node.host()
         .mounts()
         .ifKnown()
         .map(mounts -> mounts.get(MOUNT_POINT))
-        .filter(mount -> mount.health() == MountStatus.Health.HUNG)
+        .filter(mount -> mount.health() == health)
         .isPresent();
   }
 
@@ -158,19 +158,22 @@ class RealVolumeMountTest {
   void remountsAfterClientIsKilled() {
     NodePorts first = members.getFirst();
     lab.node("pi1").shell("kill -9 $(pgrep -f '[p]rocess-name fuse')");
-    nodes.eventually(Duration.ofSeconds(10), () -> hangs(first));
+    nodes.eventually(Duration.ofSeconds(10), () -> hasHealth(first, MountStatus.Health.DEAD));
     assertEquals(new DaemonResult.Done(), mount(first, names));
     assertTrue(isHealthy(first));
   }
 
   @Test
   @Order(5)
-  void detectsAndRemountsHangingClient() {
+  void keepsMountWhoseClientIsSlow() {
     NodePorts first = members.getFirst();
+    String client = lab.node("pi1").shell("pgrep -f '[p]rocess-name fuse'");
     lab.node("pi1").shell("kill -STOP $(pgrep -f '[p]rocess-name fuse')");
-    nodes.eventually(Duration.ofSeconds(10), () -> hangs(first));
-    assertEquals(new DaemonResult.Done(), mount(first, names));
-    assertTrue(isHealthy(first));
+    nodes.eventually(Duration.ofSeconds(10), () -> hasHealth(first, MountStatus.Health.SLOW));
+    assertInstanceOf(DaemonResult.Busy.class, mount(first, names));
+    lab.node("pi1").shell("kill -CONT " + client);
+    nodes.eventually(Duration.ofSeconds(10), () -> isHealthy(first));
+    assertEquals(client, lab.node("pi1").shell("pgrep -f '[p]rocess-name fuse'"));
   }
 
   @Test

@@ -150,8 +150,8 @@ record VolumeView(PlanningInput input) {
   }
 
   String state(HostPath mountPoint, MountStatus mount) {
-    if (mount.health() == MountStatus.Health.HUNG) {
-      return "unresponsive";
+    if (mount.health() != MountStatus.Health.RESPONSIVE) {
+      return mount.health().name().toLowerCase(Locale.ROOT);
     }
     return mount.tree() == MountStatus.Tree.INCOMPLETE && needsDirectoryTree(mountPoint)
         ? "mounted, directories pending"

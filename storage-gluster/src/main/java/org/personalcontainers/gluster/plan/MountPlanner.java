@@ -147,7 +147,12 @@ final class MountPlanner {
         if (actual != null && actual.source().equals(source) && isResponsive(actual)) {
           yield treeState(actual, volume);
         }
-        Optional<Reason> reason = blocker.apply(status);
+        Optional<Reason> reason =
+            blocker
+                .apply(status)
+                .or(
+                    () ->
+                        Optional.ofNullable(actual).flatMap(mount -> awaitRecovery(volume, mount)));
         if (actual != null && !actual.source().equals(source)) {
           builder.addWaiting(subject, status.node(), occupied(volume, actual));
         } else if (reason.isPresent()) {
@@ -211,6 +216,20 @@ final class MountPlanner {
             + mountPoint
             + " in cluster.yml, or move the services that use it and run on that node: "
             + unmountCommand(mountPoint));
+  }
+
+  /** Replacing a mount that can recover would take the volume away from running containers. */
+  private static Optional<Reason> awaitRecovery(VolumeSpec volume, MountStatus mount) {
+    return switch (mount.health()) {
+      case SLOW ->
+          Optional.of(
+              new Reason.Prerequisite("the slow mount at " + volume.mount() + " to respond"));
+      case DISCONNECTED ->
+          Optional.of(
+              new Reason.Prerequisite(
+                  "the mount at " + volume.mount() + " to reconnect to its bricks"));
+      case RESPONSIVE, DEAD -> Optional.empty();
+    };
   }
 
   private static boolean isResponsive(MountStatus mount) {

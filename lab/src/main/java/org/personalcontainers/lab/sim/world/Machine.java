@@ -203,6 +203,12 @@ public final class Machine {
     world.changed();
   }
 
+  /** Makes probes of a mount time out for some time, as under load. */
+  public void slowDownMount(HostPath point, Duration time) {
+    mounts.slowDown(point, time.toMillis());
+    world.changed();
+  }
+
   /** Returns the time spent in daemon calls since the last call. */
   public Duration takeElapsed() {
     Duration taken = Duration.ofMillis(elapsed);

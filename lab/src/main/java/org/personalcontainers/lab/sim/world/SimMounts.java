@@ -24,6 +24,7 @@ final class SimMounts {
   private final Machine machine;
   private final Map<HostPath, SimMountUnit> mounted = new TreeMap<>();
   private final Set<HostPath> dead = new TreeSet<>();
+  private final Set<HostPath> slow = new TreeSet<>();
   private final Set<HostPath> stopped = new TreeSet<>();
   private final Set<HostPath> scheduled = new TreeSet<>();
 
@@ -35,6 +36,7 @@ final class SimMounts {
   void clear() {
     mounted.clear();
     dead.clear();
+    slow.clear();
     stopped.clear();
     scheduled.clear();
   }
@@ -43,6 +45,16 @@ final class SimMounts {
     if (mounted.containsKey(point)) {
       dead.add(point);
     }
+  }
+
+  void slowDown(HostPath point, long millis) {
+    slow.add(point);
+    machine.later(
+        millis,
+        () -> {
+          slow.remove(point);
+          world.changed();
+        });
   }
 
   void loseDirectories() {
@@ -162,8 +174,14 @@ final class SimMounts {
   }
 
   private MountStatus status(HostPath point, SimMountUnit unit) {
-    MountStatus.Health health = dead.contains(point) ? MountStatus.Health.HUNG : health(unit);
-    return new MountStatus(unit.source(), health, tree(unit));
+    return new MountStatus(unit.source(), health(point, unit), tree(unit));
+  }
+
+  MountStatus.Health health(HostPath point, SimMountUnit unit) {
+    if (dead.contains(point)) {
+      return MountStatus.Health.DEAD;
+    }
+    return slow.contains(point) ? MountStatus.Health.SLOW : health(unit);
   }
 
   /** An established client needs only the bricks, not the volfile servers. */
@@ -171,9 +189,9 @@ final class SimMounts {
     if (unit.source() instanceof MountStatus.Source.Volume(VolumeName name)) {
       return newest(name)
           .map(definition -> world.volumeData().health(machine, name, definition))
-          .orElse(MountStatus.Health.HUNG);
+          .orElse(MountStatus.Health.DISCONNECTED);
     }
-    return isSourceAvailable(unit) ? MountStatus.Health.RESPONSIVE : MountStatus.Health.HUNG;
+    return isSourceAvailable(unit) ? MountStatus.Health.RESPONSIVE : MountStatus.Health.DEAD;
   }
 
   private Optional<Definition> newest(VolumeName name) {

@@ -199,6 +199,11 @@ final class SimulatedHost implements HostSystem {
     if (!(written instanceof DaemonResult.Done)) {
       return written;
     }
+    if (actual.isPresent() && mounts.health(point, unit) != MountStatus.Health.DEAD) {
+      return mounts.health(point, unit) == MountStatus.Health.RESPONSIVE
+          ? written
+          : new DaemonResult.Busy("the mount at " + point + " is not responding");
+    }
     if (!mounts.isSourceAvailable(unit)) {
       machine.addElapsed(10_000);
       return new DaemonResult.Indeterminate("timed out waiting for the mount at " + point);

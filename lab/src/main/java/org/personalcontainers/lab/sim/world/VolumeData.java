@@ -183,7 +183,7 @@ final class VolumeData {
   MountStatus.Health health(Machine client, VolumeName name, Definition definition) {
     return isQuorum(definition, live(client, name, definition))
         ? MountStatus.Health.RESPONSIVE
-        : MountStatus.Health.HUNG;
+        : MountStatus.Health.DISCONNECTED;
   }
 
   MountStatus.Tree tree(VolumeId volume) {

@@ -2,6 +2,7 @@ package org.personalcontainers.lab.sim.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.lab.sim.world.WorldFixture.DOCKER;
 import static org.personalcontainers.lab.sim.world.WorldFixture.MOUNT_POINT;
@@ -25,6 +26,7 @@ import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.SwarmStep;
@@ -60,7 +62,8 @@ class ManualActionsTest {
     cluster.world.advance(seconds(2));
     assertEquals(GlusterVolume.State.STOPPED, cluster.volume(1).state());
     assertEquals(
-        MountStatus.Health.HUNG, at(known(cluster.observe(3).mounts()), MOUNT_POINT).health());
+        MountStatus.Health.DISCONNECTED,
+        at(known(cluster.observe(3).mounts()), MOUNT_POINT).health());
     cluster.assertDone(new StorageStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
     cluster.world.advance(seconds(5));
     assertEquals(
@@ -82,10 +85,25 @@ class ManualActionsTest {
   void remountRepairsCrashedMount() {
     cluster.machine(2).crashMount(MOUNT_POINT);
     assertEquals(
-        MountStatus.Health.HUNG, at(known(cluster.observe(2).mounts()), MOUNT_POINT).health());
+        MountStatus.Health.DEAD, at(known(cluster.observe(2).mounts()), MOUNT_POINT).health());
     cluster.assertDone(
         new StorageStep.MountVolume(
             pi(2), DOCKER, MOUNT_POINT, new MountStatus.Source.Volume(DOCKER), List.of(pi(1))));
+    assertEquals(
+        MountStatus.Health.RESPONSIVE,
+        at(known(cluster.observe(2).mounts()), MOUNT_POINT).health());
+  }
+
+  @Test
+  void slowMountIsNotReplacedAndRecovers() {
+    cluster.machine(2).slowDownMount(MOUNT_POINT, seconds(40));
+    StorageStep mount =
+        new StorageStep.MountVolume(
+            pi(2), DOCKER, MOUNT_POINT, new MountStatus.Source.Volume(DOCKER), List.of(pi(1)));
+    assertInstanceOf(StepResult.Retry.class, cluster.execute(mount));
+    assertEquals(
+        MountStatus.Health.SLOW, at(known(cluster.observe(2).mounts()), MOUNT_POINT).health());
+    cluster.world.advance(seconds(41));
     assertEquals(
         MountStatus.Health.RESPONSIVE,
         at(known(cluster.observe(2).mounts()), MOUNT_POINT).health());
