@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,17 +19,31 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 
 /** Parses all sections of cluster.yml, and continues after errors. */
 final class ClusterSpecParser {
-  static final List<String> KEYS =
-      List.of(
-          "cluster",
-          "nodes",
-          "managers",
-          "networks",
-          "firewall",
-          "storage",
-          "failover",
-          "ingress",
-          "stacks");
+  static final SpecSection<ClusterSpec> KEYS = new SpecSection<>();
+
+  static final SpecKey<ClusterName> CLUSTER =
+      KEYS.key("cluster", ScalarTypes.name("home", ClusterName::new), ClusterSpec::cluster)
+          .required();
+  static final String NODES =
+      KEYS.collection("nodes", NodesParser.KEYS.byName(), ClusterSpec::nodes);
+  static final String MANAGERS =
+      KEYS.collection("managers", ManagersParser::print, ClusterSpec::managers);
+  static final String NETWORKS =
+      KEYS.collection("networks", NetworksParser.KEYS.byName(), ClusterSpec::networks);
+  private static final SpecKey<FirewallMode> FIREWALL =
+      KEYS.key(
+              "firewall",
+              ScalarTypes.bool(FirewallMode.ON, FirewallMode.OFF),
+              ClusterSpec::firewall)
+          .orDefault(FirewallMode.ON, "cluster ports are restricted to nodes");
+  private static final SpecSection.Nested STORAGE =
+      KEYS.section("storage", StorageParser.KEYS, ClusterSpec::storage, "{driver: gluster}");
+  private static final SpecSection.Nested FAILOVER =
+      KEYS.section("failover", FailoverParser.KEYS, ClusterSpec::failover, "{after: 6s}");
+  private static final SpecSection.Nested INGRESS =
+      KEYS.section("ingress", IngressParser.KEYS, ClusterSpec::ingress, "{domain: example.org}");
+  static final String STACKS =
+      KEYS.collection("stacks", StacksParser.KEYS.byName(), ClusterSpec::stacks);
 
   private final ParseContext context;
   private final HostNameResolver resolver;
@@ -39,16 +54,17 @@ final class ClusterSpecParser {
   }
 
   ClusterSpecResult parse(YamlNode.Mapping tree) {
-    MappingReader root = new MappingReader(context, KeyPath.ROOT, tree, KEYS);
-    Optional<ClusterName> cluster =
-        root.required("cluster", ScalarParsers.name("home", ClusterName::new));
+    MappingReader root = new MappingReader(context, KeyPath.ROOT, tree, KEYS.names());
+    Optional<ClusterName> cluster = root.read(CLUSTER);
     PartialNodeSpecs nodes = new NodesParser(context, resolver).parse(root);
     Optional<ManagerSelection> managers = new ManagersParser(context, nodes).parse(root);
     List<PartialNetworkSpec> networks = new NetworksParser(context, nodes).parse(root);
-    Optional<FirewallMode> firewall = firewall(root);
-    Optional<StorageSpec> storage = new StorageParser(context, nodes).parse(root);
-    Optional<FailoverSpec> failover = new FailoverParser(context).parse(root);
-    Optional<IngressSpec> ingress = new IngressParser(context, nodes).parse(root);
+    Optional<FirewallMode> firewall = root.read(FIREWALL);
+    Optional<StorageSpec> storage =
+        root.read(STORAGE).flatMap(new StorageParser(context, nodes)::parse);
+    Optional<FailoverSpec> failover = root.read(FAILOVER).flatMap(FailoverParser::parse);
+    Optional<IngressSpec> ingress =
+        root.read(INGRESS).map(new IngressParser(context, nodes)::parse);
     SortedMap<StackName, StackSpec> stacks = new StacksParser(context).parse(root);
     if (!context.isEmpty()) {
       return new ClusterSpecResult.Invalid(context.problems());
@@ -65,11 +81,5 @@ final class ClusterSpecParser {
             ingress.orElseThrow(),
             stacks);
     return new ClusterSpecResult.Valid(spec, context.origins());
-  }
-
-  private static Optional<FirewallMode> firewall(MappingReader root) {
-    return root.orDefault(
-            "firewall", ScalarParsers.bool(), true, "cluster ports are restricted to nodes")
-        .map(on -> on ? FirewallMode.ON : FirewallMode.OFF);
   }
 }

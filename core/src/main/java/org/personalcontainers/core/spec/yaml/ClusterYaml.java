@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -55,11 +56,16 @@ public final class ClusterYaml {
 
   /** Prints a spec with all defaults. Parsing the output yields an equal spec. */
   public static String print(ClusterSpec spec) {
-    return new ClusterSpecPrinter(path -> Optional.empty()).print(spec);
+    return print(spec, new YamlWriter(_ -> Optional.empty()));
   }
 
   /** Prints a spec with a comment after each value that shows its origin. */
   public static String print(ClusterSpec spec, ValueOrigins origins) {
-    return new ClusterSpecPrinter(origins::of).print(spec);
+    return print(spec, new YamlWriter(origins::of));
+  }
+
+  private static String print(ClusterSpec spec, YamlWriter writer) {
+    ClusterSpecParser.KEYS.printKeys(writer, spec);
+    return writer.text();
   }
 }

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.personalcontainers.core.spec.DnsProvider;
 import org.personalcontainers.core.spec.DnsSpec;
 import org.personalcontainers.core.spec.DnsZone;
@@ -26,24 +27,40 @@ import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses {@code ingress.zones} and {@code ingress.wildcards}. */
 final class DnsParser {
-  static final List<String> KEYS = List.of("provider", "secret", "server", "key", "algorithm");
+  static final SpecSection<DnsZone> KEYS = new SpecSection<>();
 
-  private static final List<String> RFC2136_KEYS = List.of("server", "key", "algorithm");
+  private static final SpecKey<Provider> PROVIDER =
+      KEYS.key("provider", ScalarTypes.oneOf(Provider.values()), DnsParser::providerOf).required();
+  private static final SpecKey<SecretName> SECRET =
+      KEYS.key("secret", ScalarTypes.name("dns_token", SecretName::new), DnsZone::secret)
+          .required();
+  private static final SpecKey<IpAddress> SERVER =
+      KEYS.optionalKey(
+              "server",
+              ScalarTypes.custom("192.168.1.5", IpAddress::new),
+              ifRfc2136(DnsProvider.Rfc2136::server))
+          .required();
+  private static final SpecKey<TsigKeyName> KEY =
+      KEYS.optionalKey(
+              "key",
+              ScalarTypes.name("acme", TsigKeyName::new),
+              ifRfc2136(DnsProvider.Rfc2136::key))
+          .required();
+  private static final SpecKey<TsigAlgorithm> ALGORITHM =
+      KEYS.optionalKey(
+              "algorithm",
+              ScalarTypes.oneOf(
+                  YamlKeywords.of(TsigAlgorithm.values(), TsigAlgorithm::algorithmName)),
+              ifRfc2136(DnsProvider.Rfc2136::algorithm))
+          .orDefault(TsigAlgorithm.HMAC_SHA256, "supported by all name servers");
+
+  private static final List<String> RFC2136_KEYS =
+      List.of(SERVER.name(), KEY.name(), ALGORITHM.name());
   private static final String EXAMPLE = "{provider: cloudflare, secret: dns_token}";
   private static final String WILDCARD_PREFIX = "*.";
 
-  private static final ScalarParser<Provider> PROVIDER =
-      ScalarParsers.oneOf(YamlKeywords.of(Provider.values()));
-  private static final ScalarParser<SecretName> SECRET =
-      ScalarParsers.name("dns_token", SecretName::new);
-  private static final ScalarParser<IpAddress> SERVER =
-      ScalarParsers.custom("192.168.1.5", IpAddress::new);
-  private static final ScalarParser<TsigKeyName> KEY = ScalarParsers.name("acme", TsigKeyName::new);
-  private static final ScalarParser<TsigAlgorithm> ALGORITHM =
-      ScalarParsers.oneOf(YamlKeywords.of(TsigAlgorithm.values(), TsigAlgorithm::algorithmName));
-
-  private static final ScalarParser<DomainName> WILDCARD =
-      ScalarParsers.custom("example.org", DnsParser::wildcard);
+  private static final ScalarType<DomainName> WILDCARD =
+      ScalarTypes.custom("example.org", DnsParser::wildcard);
 
   private final ParseContext context;
   private final MappingReader ingress;
@@ -59,19 +76,36 @@ final class DnsParser {
     DIGITALOCEAN
   }
 
+  private static Provider providerOf(DnsZone zone) {
+    return switch (zone.provider()) {
+      case DnsProvider.Rfc2136 _ -> Provider.RFC2136;
+      case DnsProvider.Cloudflare _ -> Provider.CLOUDFLARE;
+      case DnsProvider.DigitalOcean _ -> Provider.DIGITALOCEAN;
+    };
+  }
+
+  private static <T> Function<DnsZone, Optional<T>> ifRfc2136(
+      Function<DnsProvider.Rfc2136, T> getter) {
+    return zone ->
+        zone.provider() instanceof DnsProvider.Rfc2136 server
+            ? Optional.of(getter.apply(server))
+            : Optional.empty();
+  }
+
   /** Returns empty if neither key is set. */
   Optional<DnsSpec> parse(Optional<Challenge> challenge) {
     SortedMap<DomainName, DnsZone> zones = zones();
     DnsSpec dns = new DnsSpec(zones, wildcards());
-    if (ingress.has("zones")) {
+    if (ingress.has(IngressParser.ZONES)) {
       dns.wildcards().forEach(domain -> requireZone(dns, domain));
     } else if (!dns.wildcards().isEmpty()) {
       rejectWithoutZones(
-          "wildcards",
+          IngressParser.WILDCARDS,
           "wildcard certificates require the DNS challenge, but ingress.zones is missing");
     } else if (challenge.equals(Optional.of(Challenge.DNS))) {
       rejectWithoutZones(
-          "challenge", "the DNS challenge requires at least one DNS zone under ingress.zones");
+          IngressParser.CHALLENGE.name(),
+          "the DNS challenge requires at least one DNS zone under ingress.zones");
     }
     boolean isEmpty = dns.zones().isEmpty() && dns.wildcards().isEmpty();
     return isEmpty ? Optional.empty() : Optional.of(dns);
@@ -84,13 +118,13 @@ final class DnsParser {
   private SortedMap<DomainName, DnsZone> zones() {
     SortedMap<DomainName, DnsZone> zones = new TreeMap<>();
     Optional<YamlNode.Mapping> mapping =
-        ingress.mapping("zones", "zones: {example.org: " + EXAMPLE + "}");
+        ingress.mapping(IngressParser.ZONES, "zones: {example.org: " + EXAMPLE + "}");
     for (Entry entry : mapping.map(YamlNode.Mapping::entries).orElse(List.of())) {
-      KeyPath path = ingress.path("zones").key(entry.key());
+      KeyPath path = ingress.path(IngressParser.ZONES).key(entry.key());
       Optional<DomainName> name = NamedEntries.key(context, path, entry, DomainName::new);
       Optional<DnsZone> zone =
           MappingReader.mapping(context, path, entry.value(), entry.key() + ": " + EXAMPLE)
-              .map(keys -> new MappingReader(context, path, keys, KEYS))
+              .map(keys -> new MappingReader(context, path, keys, KEYS.names()))
               .flatMap(this::zone);
       name.ifPresent(domain -> zone.ifPresent(parsed -> zones.put(domain, parsed)));
     }
@@ -99,8 +133,8 @@ final class DnsParser {
 
   private Optional<DnsZone> zone(MappingReader fields) {
     Optional<DnsProvider> dnsProvider =
-        fields.required("provider", PROVIDER).flatMap(provider -> provider(provider, fields));
-    Optional<SecretName> secret = fields.required("secret", SECRET);
+        fields.read(PROVIDER).flatMap(provider -> provider(provider, fields));
+    Optional<SecretName> secret = fields.read(SECRET);
     return dnsProvider.flatMap(value -> secret.map(name -> new DnsZone(value, name)));
   }
 
@@ -113,11 +147,9 @@ final class DnsParser {
   }
 
   private static Optional<DnsProvider> server(MappingReader fields) {
-    Optional<IpAddress> server = fields.required("server", SERVER);
-    Optional<TsigKeyName> key = fields.required("key", KEY);
-    Optional<TsigAlgorithm> algorithm =
-        fields.orDefault(
-            "algorithm", ALGORITHM, TsigAlgorithm.HMAC_SHA256, "supported by all name servers");
+    Optional<IpAddress> server = fields.read(SERVER);
+    Optional<TsigKeyName> key = fields.read(KEY);
+    Optional<TsigAlgorithm> algorithm = fields.read(ALGORITHM);
     return server.flatMap(
         address ->
             key.flatMap(
@@ -142,9 +174,9 @@ final class DnsParser {
 
   private SortedSet<DomainName> wildcards() {
     SortedSet<DomainName> domains = new TreeSet<>();
-    KeyPath path = ingress.path("wildcards");
-    ingress.recordOrigin("wildcards");
-    switch (ingress.node("wildcards").orElse(null)) {
+    KeyPath path = ingress.path(IngressParser.WILDCARDS);
+    ingress.recordOrigin(IngressParser.WILDCARDS);
+    switch (ingress.node(IngressParser.WILDCARDS).orElse(null)) {
       case YamlNode.Sequence list -> {
         context.markExplicit(path);
         for (int i = 0; i < list.items().size() && !context.isFull(); i++) {
@@ -190,7 +222,7 @@ final class DnsParser {
   private void requireZone(DnsSpec dns, DomainName domain) {
     if (dns.zoneOf(domain).isEmpty()) {
       context.add(
-          ingress.path("wildcards"),
+          ingress.path(IngressParser.WILDCARDS),
           "no DNS zone in ingress.zones contains " + domain,
           "add its zone under zones, for example " + domain + ": " + EXAMPLE);
     }

@@ -22,27 +22,49 @@ import org.personalcontainers.core.spec.SpellingSuggester;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.spec.tree.YamlScalars;
 
 /** Parses the {@code ingress} section. */
 final class IngressParser {
-  static final List<String> KEYS =
-      List.of("domain", "email", "nodes", "acme", "ca", "challenge", "zones", "wildcards");
-  static final String LETS_ENCRYPT = "letsencrypt";
-  static final String LETS_ENCRYPT_STAGING = "letsencrypt-staging";
-
+  private static final String LETS_ENCRYPT = "letsencrypt";
+  private static final String LETS_ENCRYPT_STAGING = "letsencrypt-staging";
   private static final int MAX_URL_LENGTH = 500;
 
-  private static final ScalarParser<Challenge> CHALLENGE =
-      ScalarParsers.oneOf(YamlKeywords.of(Challenge.values()));
-  private static final ScalarParser<Acme> ACME =
-      ScalarParsers.custom(LETS_ENCRYPT, IngressParser::acme);
-  private static final ScalarParser<DomainName> DOMAIN =
-      ScalarParsers.custom("example.org", IngressParser::domain);
-  private static final ScalarParser<EmailAddress> EMAIL =
-      ScalarParsers.custom("me@example.org", EmailAddress::new);
+  static final SpecSection<IngressSpec> KEYS = new SpecSection<>();
 
-  private static final ScalarParser<CaCertificate> CA =
-      ScalarParsers.custom("| followed by the PEM certificate", CaCertificate::new);
+  private static final SpecKey<DomainName> DOMAIN =
+      KEYS.optionalKey(
+          "domain", ScalarTypes.custom("example.org", IngressParser::domain), IngressSpec::domain);
+  private static final SpecKey<EmailAddress> EMAIL =
+      KEYS.optionalKey(
+          "email", ScalarTypes.custom("me@example.org", EmailAddress::new), IngressSpec::email);
+  private static final SpecKey<NodeSelection> NODES =
+      KEYS.key(
+              "nodes",
+              ScalarTypes.custom("all", IngressParser::all).printedAs(IngressParser::formatNodes),
+              IngressSpec::nodes)
+          .orDefault(IngressSpec.DEFAULT.nodes(), "every node accepts requests");
+  private static final SpecKey<Acme> ACME =
+      KEYS.key(
+              "acme",
+              ScalarTypes.custom(LETS_ENCRYPT, IngressParser::acme)
+                  .printedAs(IngressParser::formatAcme),
+              IngressSpec::acme)
+          .orDefault(IngressSpec.DEFAULT.acme(), "free and trusted by all browsers");
+  private static final SpecKey<CaCertificate> CA =
+      KEYS.optionalKey(
+          "ca",
+          ScalarTypes.custom("| followed by the PEM certificate", CaCertificate::new),
+          IngressSpec::ca);
+  static final SpecKey<Challenge> CHALLENGE =
+      KEYS.key("challenge", ScalarTypes.oneOf(Challenge.values()), IngressSpec::challenge)
+          .orDefault(IngressSpec.DEFAULT.challenge(), "requires only port 80");
+  static final String ZONES =
+      KEYS.optionalCollection(
+          "zones", DnsParser.KEYS.byName(), spec -> spec.dns().map(DnsSpec::zones));
+  static final String WILDCARDS =
+      KEYS.optionalCollection(
+          "wildcards", ValuePrinter.list(), spec -> spec.dns().map(DnsSpec::wildcards));
 
   private final ParseContext context;
   private final PartialNodeSpecs nodes;
@@ -52,40 +74,31 @@ final class IngressParser {
     this.nodes = nodes;
   }
 
-  Optional<IngressSpec> parse(MappingReader root) {
-    return root.mapping("ingress", "ingress: {domain: example.org}")
-        .map(mapping -> new MappingReader(context, root.path("ingress"), mapping, KEYS))
-        .flatMap(this::ingress);
-  }
-
-  private Optional<IngressSpec> ingress(MappingReader fields) {
-    Optional<DomainName> domain = fields.optional("domain", DOMAIN);
-    Optional<EmailAddress> email = fields.optional("email", EMAIL);
-    Optional<NodeSelection> ingressNodes = ingressNodes(fields);
-    Optional<Acme> acme =
-        fields.orDefault("acme", ACME, new Acme.LetsEncrypt(), "free and trusted by all browsers");
-    Optional<Challenge> challenge =
-        fields.orDefault("challenge", CHALLENGE, Challenge.HTTP, "requires only port 80");
-    Optional<CaCertificate> ca = fields.optional("ca", CA);
-    Optional<DnsSpec> dns = new DnsParser(context, fields).parse(challenge);
-    boolean valid = ingressNodes.isPresent() && acme.isPresent() && challenge.isPresent();
-    return valid
-        ? Optional.of(
-            new IngressSpec(
-                domain, email, ingressNodes.get(), acme.get(), challenge.get(), ca, dns))
-        : Optional.empty();
+  /** An invalid value is recorded as a problem and leaves the default in place. */
+  IngressSpec parse(MappingReader fields) {
+    IngressSpec.Builder spec = IngressSpec.DEFAULT.toBuilder();
+    spec.domain(fields.read(DOMAIN));
+    spec.email(fields.read(EMAIL));
+    ingressNodes(fields).ifPresent(spec::nodes);
+    fields.read(ACME).ifPresent(spec::acme);
+    Optional<Challenge> challenge = fields.read(CHALLENGE);
+    challenge.ifPresent(spec::challenge);
+    spec.ca(fields.read(CA));
+    spec.dns(new DnsParser(context, fields).parse(challenge));
+    return spec.build();
   }
 
   private Optional<NodeSelection> ingressNodes(MappingReader fields) {
-    KeyPath path = fields.path("nodes");
-    if (fields.node("nodes").orElse(null) instanceof YamlNode.Sequence list) {
-      return listed(path, list);
-    }
-    return fields.orDefault(
-        "nodes",
-        ScalarParsers.custom("all", IngressParser::all),
-        new NodeSelection.All(),
-        "every node accepts requests");
+    return fields.node(NODES.name()).orElse(null) instanceof YamlNode.Sequence list
+        ? listed(fields.path(NODES), list)
+        : fields.read(NODES);
+  }
+
+  private static String formatNodes(NodeSelection nodes) {
+    return switch (nodes) {
+      case NodeSelection.All _ -> "all";
+      case NodeSelection.Listed listed -> ScalarTypes.formatList(listed.nodes());
+    };
   }
 
   private static NodeSelection all(String text) {
@@ -142,6 +155,14 @@ final class IngressParser {
       case LETS_ENCRYPT -> new Acme.LetsEncrypt();
       case LETS_ENCRYPT_STAGING -> new Acme.LetsEncryptStaging();
       default -> new Acme.Directory(directory(text));
+    };
+  }
+
+  private static String formatAcme(Acme acme) {
+    return switch (acme) {
+      case Acme.LetsEncrypt _ -> LETS_ENCRYPT;
+      case Acme.LetsEncryptStaging _ -> LETS_ENCRYPT_STAGING;
+      case Acme.Directory directory -> YamlScalars.format(directory.url().toString());
     };
   }
 

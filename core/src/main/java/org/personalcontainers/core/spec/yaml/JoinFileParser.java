@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.LinkedHashSet;
@@ -24,9 +25,10 @@ final class JoinFileParser {
   private static final int MAX_MANAGERS = 64;
 
   private static final String EXAMPLE = "[pi1.local, 192.168.1.11]";
-  private static final ScalarParser<JoinKey> KEY = ScalarParsers.custom("pc-...", JoinKey::parse);
-  private static final ScalarParser<AgentAddress> AGENT_ADDRESS =
-      ScalarParsers.custom("pi1.local", AgentAddress::parse);
+  private static final SpecKey<JoinKey> KEY =
+      new SpecKey<>("key", ScalarTypes.custom("pc-...", JoinKey::parse)).required();
+  private static final ScalarType<AgentAddress> AGENT_ADDRESS =
+      ScalarTypes.custom("pi1.local", AgentAddress::parse);
 
   private final ParseContext context;
 
@@ -36,9 +38,8 @@ final class JoinFileParser {
 
   JoinFileResult parse(YamlNode.Mapping tree) {
     MappingReader root = new MappingReader(context, KeyPath.ROOT, tree, KEYS);
-    Optional<ClusterName> cluster =
-        root.required("cluster", ScalarParsers.name("home", ClusterName::new));
-    Optional<JoinKey> key = root.required("key", KEY);
+    Optional<ClusterName> cluster = root.read(ClusterSpecParser.CLUSTER);
+    Optional<JoinKey> key = root.read(KEY);
     Set<AgentAddress> managers = managers(root);
     return context.isEmpty()
         ? new JoinFileResult.Valid(

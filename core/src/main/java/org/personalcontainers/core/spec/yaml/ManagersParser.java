@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.List;
@@ -25,8 +26,8 @@ final class ManagersParser {
   }
 
   Optional<ManagerSelection> parse(MappingReader root) {
-    KeyPath path = root.path("managers");
-    Optional<YamlNode> tree = root.node("managers");
+    KeyPath path = root.path(ClusterSpecParser.MANAGERS);
+    Optional<YamlNode> tree = root.node(ClusterSpecParser.MANAGERS);
     if (tree.isEmpty() || YamlValueDescriptions.isNull(tree.get())) {
       context.markDefault(path, "based on the number of nodes" + count());
       return Optional.of(new ManagerSelection.Auto());
@@ -37,6 +38,15 @@ final class ManagersParser {
       case YamlNode.Mapping mapping -> reject(path, mapping);
       case YamlNode.Invalid _ -> Optional.empty();
     };
+  }
+
+  static void print(YamlWriter writer, String key, ManagerSelection managers) {
+    writer.value(
+        key,
+        switch (managers) {
+          case ManagerSelection.Auto _ -> "auto";
+          case ManagerSelection.Listed listed -> ScalarTypes.formatList(listed.nodes());
+        });
   }
 
   private String count() {

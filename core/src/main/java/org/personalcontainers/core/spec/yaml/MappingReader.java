@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.HashSet;
@@ -75,6 +76,10 @@ final class MappingReader {
     return path;
   }
 
+  KeyPath path(SpecKey<?> key) {
+    return path(key.name());
+  }
+
   KeyPath path(String key) {
     return path.key(key);
   }
@@ -94,24 +99,33 @@ final class MappingReader {
     return mapping.entry(key).map(Entry::value);
   }
 
-  <T> Optional<T> required(String key, ScalarParser<T> parser) {
-    if (!has(key)) {
+  boolean has(SpecKey<?> key) {
+    return has(key.name());
+  }
+
+  /**
+   * Returns the value of the key, or its default. Records a problem if a required key is absent.
+   */
+  <T> Optional<T> read(SpecKey<T> key) {
+    String name = key.name();
+    if (has(name)) {
+      return node(name).flatMap(tree -> value(name, tree, key.type()));
+    }
+    if (key.isRequired()) {
       context.add(
-          path(key), "missing required key", "set it like this: " + key + ": " + parser.example());
+          path(name),
+          "missing required key",
+          "set it like this: " + name + ": " + key.type().example());
     }
-    return optional(key, parser);
+    key.fallback().ifPresent(fallback -> context.markDefault(path(name), fallback.reason()));
+    return key.fallback().map(SpecKey.Default::value);
   }
 
-  <T> Optional<T> optional(String key, ScalarParser<T> parser) {
-    return node(key).flatMap(tree -> value(key, tree, parser));
-  }
-
-  <T> Optional<T> orDefault(String key, ScalarParser<T> parser, T value, String reason) {
-    if (has(key)) {
-      return optional(key, parser);
-    }
-    context.markDefault(path(key), reason);
-    return Optional.of(value);
+  /** Returns a reader for a nested section, which has no keys if the section is absent. */
+  Optional<MappingReader> read(SpecSection.Nested section) {
+    String name = section.name();
+    return mapping(name, name + ": " + section.example())
+        .map(nested -> new MappingReader(context, path(name), nested, section.keys().names()));
   }
 
   /** Records the origin of a collection, which is needed even if the collection is empty. */
@@ -123,7 +137,7 @@ final class MappingReader {
     }
   }
 
-  private <T> Optional<T> value(String key, YamlNode tree, ScalarParser<T> parser) {
+  private <T> Optional<T> value(String key, YamlNode tree, ScalarType<T> parser) {
     if (tree instanceof YamlNode.Scalar scalar && !YamlValueDescriptions.isNull(tree)) {
       return parse(context, path(key), scalar, parser);
     }
@@ -140,7 +154,7 @@ final class MappingReader {
   }
 
   static <T> Optional<T> parse(
-      ParseContext context, KeyPath path, YamlNode.Scalar scalar, ScalarParser<T> parser) {
+      ParseContext context, KeyPath path, YamlNode.Scalar scalar, ScalarType<T> parser) {
     context.markExplicit(path);
     try {
       return Optional.of(parser.parse().apply(scalar));

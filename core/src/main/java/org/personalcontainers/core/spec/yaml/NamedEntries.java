@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import java.util.Optional;
 import java.util.function.Function;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -11,6 +12,8 @@ import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses the entries of mappings whose keys are user-defined names. */
 final class NamedEntries {
+  static final ScalarType<String> TEXT = ScalarTypes.text("text");
+
   private NamedEntries() {}
 
   /** Parses the key as a name. */
@@ -27,7 +30,7 @@ final class NamedEntries {
   /** Parses the value as a string. */
   static Optional<String> text(ParseContext context, KeyPath path, Entry entry) {
     if (entry.value() instanceof YamlNode.Scalar scalar && !YamlValueDescriptions.isNull(scalar)) {
-      return MappingReader.parse(context, path, scalar, ScalarParsers.text("text"));
+      return MappingReader.parse(context, path, scalar, TEXT);
     }
     if (!(entry.value() instanceof YamlNode.Invalid)) {
       context.add(

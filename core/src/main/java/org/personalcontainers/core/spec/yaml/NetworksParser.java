@@ -10,11 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NetworkSpec.Encryption;
+import org.personalcontainers.core.spec.NetworkSpec.Macvlan;
+import org.personalcontainers.core.spec.NetworkSpec.Overlay;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
@@ -28,36 +31,49 @@ final class NetworksParser {
   static final String INGRESS_NETWORK = "proxy_traefik";
   static final Subnet INGRESS_SUBNET = Subnet.parse("172.20.20.0/24");
 
-  static final List<String> KEYS =
-      List.of("driver", "subnet", "attachable", "encrypted", "gateway", "parent", "pool");
+  static final SpecSection<NetworkSpec> KEYS = new SpecSection<>();
 
-  private static final List<String> OVERLAY_ONLY = List.of("attachable", "encrypted");
-  private static final List<String> MACVLAN_ONLY = List.of("gateway", "parent", "pool");
+  private static final SpecKey<Driver> DRIVER =
+      KEYS.key(
+              "driver",
+              ScalarTypes.oneOf(Driver.values()),
+              network -> network instanceof Overlay ? Driver.OVERLAY : Driver.MACVLAN)
+          .orDefault(Driver.OVERLAY, "spans all nodes");
+  private static final SpecKey<Subnet> SUBNET =
+      KEYS.optionalKey(
+          "subnet", ScalarTypes.custom("172.20.30.0/24", Subnet::parse), NetworksParser::subnetOf);
+  private static final SpecKey<Boolean> ATTACHABLE =
+      KEYS.optionalKey("attachable", ScalarTypes.bool(), only(Overlay.class, Overlay::attachable));
+  private static final SpecKey<Encryption> ENCRYPTED =
+      KEYS.optionalKey("encrypted", encryption(), only(Overlay.class, Overlay::encryption))
+          .orDefault(Encryption.AUTO, "new networks are not encrypted");
+  private static final SpecKey<IpAddress> GATEWAY =
+      KEYS.optionalKey(
+              "gateway",
+              ScalarTypes.custom("192.168.1.1", IpAddress::new),
+              only(Macvlan.class, Macvlan::gateway))
+          .required();
+  private static final SpecKey<InterfaceName> PARENT =
+      KEYS.optionalKey(
+              "parent",
+              ScalarTypes.name("eth0", InterfaceName::new),
+              only(Macvlan.class, Macvlan::parent))
+          .required();
+  private static final SpecKey<Subnet> POOL =
+      KEYS.optionalKey(
+              "pool",
+              ScalarTypes.custom("192.168.1.208/28", Subnet::parse),
+              only(Macvlan.class, Macvlan::pool))
+          .required();
+
+  private static final List<String> OVERLAY_ONLY = List.of(ATTACHABLE.name(), ENCRYPTED.name());
+  private static final List<String> MACVLAN_ONLY =
+      List.of(GATEWAY.name(), PARENT.name(), POOL.name());
   private static final int MAX_NETWORKS = 200;
 
   /** The networks that Docker creates itself. */
   private static final Set<String> RESERVED_NAMES =
       Set.of("ingress", "bridge", "host", "none", "default", "docker_gwbridge");
-
-  private static final ScalarParser<Subnet> SUBNET =
-      ScalarParsers.custom("172.20.30.0/24", Subnet::parse);
-  private static final ScalarParser<Subnet> LAN =
-      ScalarParsers.custom("192.168.1.0/24", Subnet::parse);
-  private static final ScalarParser<Subnet> POOL =
-      ScalarParsers.custom("192.168.1.208/28", Subnet::parse);
-  private static final ScalarParser<IpAddress> GATEWAY =
-      ScalarParsers.custom("192.168.1.1", IpAddress::new);
-  private static final ScalarParser<InterfaceName> PARENT =
-      ScalarParsers.name("eth0", InterfaceName::new);
-  private static final ScalarParser<Driver> DRIVER =
-      ScalarParsers.oneOf(YamlKeywords.of(Driver.values()));
-  private static final ScalarParser<Encryption> ENCRYPTED =
-      new ScalarParser<>(
-          "true",
-          scalar ->
-              scalar.text().equals("auto")
-                  ? Encryption.AUTO
-                  : ScalarParsers.bool().parse().apply(scalar) ? Encryption.ON : Encryption.OFF);
 
   private final ParseContext context;
   private final PartialNodeSpecs nodes;
@@ -72,17 +88,41 @@ final class NetworksParser {
     MACVLAN
   }
 
+  /** Returns the getter of a key that only one driver has. */
+  private static <N extends NetworkSpec, T> Function<NetworkSpec, Optional<T>> only(
+      Class<N> driver, Function<N, T> getter) {
+    return network -> Optional.of(network).filter(driver::isInstance).map(driver::cast).map(getter);
+  }
+
+  private static Optional<Subnet> subnetOf(NetworkSpec network) {
+    return switch (network) {
+      case Overlay overlay -> overlay.subnet();
+      case Macvlan macvlan -> Optional.of(macvlan.subnet());
+    };
+  }
+
+  private static ScalarType<Encryption> encryption() {
+    ScalarType<Encryption> bool = ScalarTypes.bool(Encryption.ON, Encryption.OFF);
+    return new ScalarType<>(
+        bool.example(),
+        scalar -> scalar.text().equals("auto") ? Encryption.AUTO : bool.parse().apply(scalar),
+        value -> value == Encryption.AUTO ? "auto" : bool.format().apply(value));
+  }
+
   List<PartialNetworkSpec> parse(MappingReader root) {
     List<PartialNetworkSpec> parsed = new ArrayList<>();
     Optional<YamlNode.Mapping> mapping =
-        root.mapping("networks", "networks: {lan_apps: {driver: overlay}}");
+        root.mapping(ClusterSpecParser.NETWORKS, "networks: {lan_apps: {driver: overlay}}");
     mapping.ifPresent(
         networks ->
             withIngress(root, networks)
                 .values()
                 .forEach(entry -> parseNetwork(root, entry, parsed)));
     if (parsed.size() > MAX_NETWORKS) {
-      context.add(root.path("networks"), "more than " + MAX_NETWORKS + " networks", "remove some");
+      context.add(
+          root.path(ClusterSpecParser.NETWORKS),
+          "more than " + MAX_NETWORKS + " networks",
+          "remove some");
       return parsed;
     }
     new NetworkValidator(context, nodes).validate(parsed);
@@ -93,7 +133,7 @@ final class NetworksParser {
     Map<String, Entry> all = new LinkedHashMap<>();
     if (networks.extent() == Extent.COMPLETE) {
       YamlNode empty = new YamlNode.Mapping(networks.position(), Map.of(), Extent.COMPLETE);
-      SourcePosition position = context.positionOf(root.path("networks"));
+      SourcePosition position = context.positionOf(root.path(ClusterSpecParser.NETWORKS));
       all.put(INGRESS_NETWORK, new Entry(INGRESS_NETWORK, position, empty));
     }
     all.putAll(networks.byKey());
@@ -101,10 +141,10 @@ final class NetworksParser {
   }
 
   private void parseNetwork(MappingReader root, Entry entry, List<PartialNetworkSpec> parsed) {
-    KeyPath path = root.path("networks").key(entry.key());
+    KeyPath path = root.path(ClusterSpecParser.NETWORKS).key(entry.key());
     Optional<NetworkName> name = name(path, entry);
     MappingReader.mapping(context, path, entry.value(), "{driver: overlay, subnet: 172.20.30.0/24}")
-        .map(mapping -> new MappingReader(context, path, mapping, KEYS))
+        .map(mapping -> new MappingReader(context, path, mapping, KEYS.names()))
         .flatMap(fields -> network(name, fields))
         .ifPresent(parsed::add);
   }
@@ -122,7 +162,7 @@ final class NetworksParser {
 
   private Optional<PartialNetworkSpec> network(Optional<NetworkName> name, MappingReader fields) {
     return fields
-        .orDefault("driver", DRIVER, Driver.OVERLAY, "spans all nodes")
+        .read(DRIVER)
         .map(
             driver ->
                 switch (driver) {
@@ -137,24 +177,19 @@ final class NetworksParser {
     return new PartialNetworkSpec.Overlay(
         fields.path(),
         name,
-        ingress
-            ? fields.orDefault("subnet", SUBNET, INGRESS_SUBNET, "rarely used by other networks")
-            : fields.optional("subnet", SUBNET),
-        fields.orDefault(
-            "attachable",
-            ScalarParsers.bool(),
-            ingress,
+        fields.read(
+            ingress ? SUBNET.orDefault(INGRESS_SUBNET, "rarely used by other networks") : SUBNET),
+        fields.read(
             ingress
-                ? "standalone containers can attach"
-                : "only services can attach, as in Docker"),
-        fields.orDefault(
-            "encrypted", ENCRYPTED, Encryption.AUTO, "new networks are not encrypted"));
+                ? ATTACHABLE.orDefault(true, "standalone containers can attach")
+                : ATTACHABLE.orDefault(false, "only services can attach, as in Docker")),
+        fields.read(ENCRYPTED));
   }
 
   private PartialNetworkSpec macvlan(Optional<NetworkName> name, MappingReader fields) {
     if (name.map(NetworkName::value).orElse("").equals(INGRESS_NETWORK)) {
       context.add(
-          fields.path("driver"),
+          fields.path(DRIVER),
           INGRESS_NETWORK
               + " must be an overlay network, because it connects the ingress to services on all"
               + " nodes",
@@ -164,10 +199,10 @@ final class NetworksParser {
     return new PartialNetworkSpec.Macvlan(
         fields.path(),
         name,
-        fields.required("subnet", LAN),
-        fields.required("gateway", GATEWAY),
-        fields.required("parent", PARENT),
-        fields.required("pool", POOL));
+        fields.read(SUBNET.required().withExample("192.168.1.0/24")),
+        fields.read(GATEWAY),
+        fields.read(PARENT),
+        fields.read(POOL));
   }
 
   private void rejectOtherDriverKeys(

@@ -45,8 +45,8 @@ final class NodeAddressParser {
     this.resolver = resolver;
   }
 
-  ScalarParser<IpAddress> parser() {
-    return ScalarParsers.custom("192.168.1.11", this::parse);
+  ScalarType<IpAddress> parser() {
+    return ScalarTypes.custom("192.168.1.11", this::parse);
   }
 
   static boolean isAddress(String text) {

@@ -54,8 +54,8 @@ final class NodeListParser {
     return Optional.empty();
   }
 
-  static ScalarParser<NodeName> nameParser() {
-    return ScalarParsers.name("pi1", NodeName::new);
+  static ScalarType<NodeName> nameParser() {
+    return ScalarTypes.name("pi1", NodeName::new);
   }
 
   private boolean isNew(Map<NodeName, Integer> names, NodeName name, KeyPath path, int index) {

@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -24,9 +25,15 @@ import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 
 /** Parses the {@code nodes} section. */
 final class NodesParser {
-  static final List<String> KEYS = List.of("address", "labels", "availability");
-  private static final Map<String, Availability> AVAILABILITIES =
-      YamlKeywords.of(Availability.values());
+  static final SpecSection<NodeSpec> KEYS = new SpecSection<>();
+
+  private static final SpecKey<IpAddress> ADDRESS =
+      KEYS.key("address", ScalarTypes.custom("192.168.1.11", IpAddress::new), NodeSpec::address);
+  private static final String LABELS =
+      KEYS.collection("labels", NamedEntries.TEXT.byName(), NodeSpec::labels);
+  private static final SpecKey<Availability> AVAILABILITY =
+      KEYS.key("availability", ScalarTypes.oneOf(Availability.values()), NodeSpec::availability)
+          .orDefault(Availability.ACTIVE, "the node runs tasks");
 
   private static final String EXAMPLE = "pi1: {address: 192.168.1.11}";
 
@@ -34,23 +41,30 @@ final class NodesParser {
   private static final Pattern NUMBER = Pattern.compile("[0-9]+|0x[0-9a-f]+");
 
   private final ParseContext context;
-  private final NodeAddressParser addresses;
+  private final SpecKey<IpAddress> address;
 
   NodesParser(ParseContext context, HostNameResolver resolver) {
     this.context = context;
-    this.addresses = new NodeAddressParser(resolver);
+    this.address =
+        new SpecKey<>(ADDRESS.name(), new NodeAddressParser(resolver).parser()).required();
   }
 
   PartialNodeSpecs parse(MappingReader root) {
-    Optional<YamlNode.Mapping> mapping = root.mapping("nodes", "nodes: {" + EXAMPLE + "}");
+    Optional<YamlNode.Mapping> mapping =
+        root.mapping(ClusterSpecParser.NODES, "nodes: {" + EXAMPLE + "}");
     PartialNodeSpecs parsed =
         mapping
             .map(this::parseNodes)
             .orElse(new PartialNodeSpecs(List.of(), Set.of(), Extent.TRUNCATED));
     if (parsed.names().isEmpty() && parsed.extent() == Extent.COMPLETE) {
       String message =
-          root.has("nodes") ? "a cluster requires at least one node" : "missing required key";
-      context.add(root.path("nodes"), message, "add a node under nodes, for example " + EXAMPLE);
+          root.has(ClusterSpecParser.NODES)
+              ? "a cluster requires at least one node"
+              : "missing required key";
+      context.add(
+          root.path(ClusterSpecParser.NODES),
+          message,
+          "add a node under nodes, for example " + EXAMPLE);
     }
     checkUniqueAddresses(parsed);
     return parsed;
@@ -63,25 +77,19 @@ final class NodesParser {
   }
 
   private PartialNodeSpec node(Entry entry) {
-    KeyPath path = KeyPath.ROOT.key("nodes").key(entry.key());
+    KeyPath path = KeyPath.ROOT.key(ClusterSpecParser.NODES).key(entry.key());
     Optional<NodeName> name = name(path, entry);
     String example = path.last() + ": {address: " + exampleAddress(entry.value()) + "}";
     Optional<YamlNode.Mapping> mapping =
         MappingReader.mapping(context, path, entry.value(), example);
     Optional<MappingReader> fields =
-        mapping.map(keys -> new MappingReader(context, path, keys, KEYS));
+        mapping.map(keys -> new MappingReader(context, path, keys, KEYS.names()));
     return new PartialNodeSpec(
         path,
         name,
-        fields.flatMap(keys -> keys.required("address", addresses.parser())),
+        fields.flatMap(keys -> keys.read(address)),
         fields.map(this::labels).orElse(new TreeMap<>()),
-        fields.flatMap(
-            keys ->
-                keys.orDefault(
-                    "availability",
-                    ScalarParsers.oneOf(AVAILABILITIES),
-                    Availability.ACTIVE,
-                    "the node runs tasks")));
+        fields.flatMap(keys -> keys.read(AVAILABILITY)));
   }
 
   private static String exampleAddress(YamlNode value) {
@@ -106,14 +114,14 @@ final class NodesParser {
 
   private SortedMap<LabelName, String> labels(MappingReader node) {
     SortedMap<LabelName, String> labels = new TreeMap<>();
-    Optional<YamlNode.Mapping> mapping = node.mapping("labels", "labels: {media: \"true\"}");
+    Optional<YamlNode.Mapping> mapping = node.mapping(LABELS, "labels: {media: \"true\"}");
     for (Entry entry : mapping.map(YamlNode.Mapping::entries).orElse(List.of())) {
-      KeyPath path = node.path("labels").key(entry.key());
+      KeyPath path = node.path(LABELS).key(entry.key());
       Optional<LabelName> name = NamedEntries.key(context, path, entry, NodesParser::label);
       Optional<String> value = NamedEntries.text(context, path, entry);
       name.ifPresent(label -> value.ifPresent(text -> labels.put(label, text)));
     }
-    node.recordOrigin("labels");
+    node.recordOrigin(LABELS);
     return labels;
   }
 
@@ -139,8 +147,8 @@ final class NodesParser {
       Map<IpAddress, PartialNodeSpec> nodesByAddress, IpAddress address, PartialNodeSpec node) {
     PartialNodeSpec first = nodesByAddress.putIfAbsent(address, node);
     if (first != null) {
-      KeyPath path = node.path().key("address");
-      int line = context.positionOf(first.path().key("address")).line();
+      KeyPath path = node.path().key(ADDRESS.name());
+      int line = context.positionOf(first.path().key(ADDRESS.name())).line();
       context.add(
           path,
           address + " is already the address of " + first.path() + " on line " + line,

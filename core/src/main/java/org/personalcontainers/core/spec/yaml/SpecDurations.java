@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.time.Duration;
@@ -10,7 +11,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
 
 /** Parses and formats durations in Docker's notation: 500ms, 6s, 1m30s, 1h. */
 final class SpecDurations {
-  static final Duration MIN_FAILOVER = FailoverSpec.MIN_HEARTBEAT.multipliedBy(3);
+  static final Duration MIN_FAILOVER = FailoverSpec.DEFAULT.after();
   static final Duration MAX_FAILOVER = Duration.ofHours(1);
 
   private static final Pattern PATTERN =

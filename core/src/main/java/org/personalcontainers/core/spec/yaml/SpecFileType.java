@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import java.util.Optional;
 import org.personalcontainers.core.spec.tree.YamlFileType;
 
@@ -35,9 +36,11 @@ enum SpecFileType implements YamlFileType {
 
   @Override
   public Optional<String> misplacedKeyHint(String key) {
+    Optional<String> path = ClusterSpecParser.KEYS.pathOf(key);
     return switch (this) {
-      case CLUSTER -> MisplacedKeyHints.of(key).map(location -> "move it to " + location);
-      case JOIN -> MisplacedKeyHints.of(key).map(location -> "move it to cluster.yml");
+      case CLUSTER ->
+          path.map(to -> "move it to " + (to.equals(key) ? key + " at the top level" : to));
+      case JOIN -> path.map(_ -> "move it to cluster.yml");
     };
   }
 }

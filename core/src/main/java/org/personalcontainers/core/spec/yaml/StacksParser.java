@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -14,7 +15,10 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 
 /** Parses the {@code stacks} section. */
 final class StacksParser {
-  static final List<String> KEYS = List.of("set");
+  static final SpecSection<StackSpec> KEYS = new SpecSection<>();
+
+  private static final String SET =
+      KEYS.collection("set", NamedEntries.TEXT.byName(), StackSpec::settings);
 
   private static final String EXAMPLE = "core: {set: {traefik_version: v3.7.15}}";
 
@@ -26,12 +30,13 @@ final class StacksParser {
 
   SortedMap<StackName, StackSpec> parse(MappingReader root) {
     SortedMap<StackName, StackSpec> stacks = new TreeMap<>();
-    Optional<YamlNode.Mapping> mapping = root.mapping("stacks", "stacks: {" + EXAMPLE + "}");
+    Optional<YamlNode.Mapping> mapping =
+        root.mapping(ClusterSpecParser.STACKS, "stacks: {" + EXAMPLE + "}");
     for (Entry entry : mapping.map(YamlNode.Mapping::entries).orElse(List.of())) {
-      stack(root.path("stacks").key(entry.key()), entry)
+      stack(root.path(ClusterSpecParser.STACKS).key(entry.key()), entry)
           .ifPresent(stack -> stacks.put(stack.name(), stack));
     }
-    root.recordOrigin("stacks");
+    root.recordOrigin(ClusterSpecParser.STACKS);
     return stacks;
   }
 
@@ -40,19 +45,19 @@ final class StacksParser {
     SortedMap<SettingName, String> settings = new TreeMap<>();
     String example = path.last() + ": {set: {traefik_version: v3.7.15}}";
     MappingReader.mapping(context, path, entry.value(), example)
-        .map(mapping -> new MappingReader(context, path, mapping, KEYS))
+        .map(mapping -> new MappingReader(context, path, mapping, KEYS.names()))
         .ifPresent(fields -> settings(fields, settings));
     return name.map(stack -> new StackSpec(stack, settings));
   }
 
   private void settings(MappingReader stack, SortedMap<SettingName, String> settings) {
-    Optional<YamlNode.Mapping> mapping = stack.mapping("set", "set: {traefik_version: v3.7.15}");
+    Optional<YamlNode.Mapping> mapping = stack.mapping(SET, "set: {traefik_version: v3.7.15}");
     for (Entry entry : mapping.map(YamlNode.Mapping::entries).orElse(List.of())) {
-      KeyPath path = stack.path("set").key(entry.key());
+      KeyPath path = stack.path(SET).key(entry.key());
       Optional<SettingName> name = NamedEntries.key(context, path, entry, SettingName::new);
       Optional<String> value = NamedEntries.text(context, path, entry);
       name.ifPresent(setting -> value.ifPresent(text -> settings.put(setting, text)));
     }
-    stack.recordOrigin("set");
+    stack.recordOrigin(SET);
   }
 }

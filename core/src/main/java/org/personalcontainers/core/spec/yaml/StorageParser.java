@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +19,13 @@ import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 
 /** Parses the {@code storage} section. The volume "docker" is always added. */
 final class StorageParser {
-  static final List<String> KEYS = List.of("driver", "volumes");
+  static final SpecSection<StorageSpec> KEYS = new SpecSection<>();
 
-  private static final ScalarParser<Driver> DRIVER =
-      ScalarParsers.oneOf(YamlKeywords.of(Driver.values()));
+  private static final SpecKey<Driver> DRIVER =
+      KEYS.key("driver", ScalarTypes.oneOf(Driver.values()), StorageSpec::driver);
+  private static final String VOLUMES =
+      KEYS.collection("volumes", VolumeParser.KEYS.byName(), StorageSpec::volumes);
+
   private static final int MIN_NODES_FOR_GLUSTER = 3;
   private static final int MAX_VOLUMES = 200;
 
@@ -33,24 +37,18 @@ final class StorageParser {
     this.nodes = nodes;
   }
 
-  Optional<StorageSpec> parse(MappingReader root) {
-    return root.mapping("storage", "storage: {driver: gluster}")
-        .map(mapping -> new MappingReader(context, root.path("storage"), mapping, KEYS))
-        .flatMap(this::storage);
-  }
-
-  private Optional<StorageSpec> storage(MappingReader storage) {
+  Optional<StorageSpec> parse(MappingReader storage) {
     Optional<Driver> driver = driver(storage);
     driver.filter(Driver.GLUSTER::equals).ifPresent(_ -> rejectIpv6());
     VolumeParser volumeParser = new VolumeParser(context, nodes, driver);
     Optional<YamlNode.Mapping> mapping =
-        storage.mapping("volumes", "volumes: {docker: {mount: /opt/docker}}");
+        storage.mapping(VOLUMES, "volumes: {docker: {mount: /opt/docker}}");
     List<PartialVolumeSpec> parsed =
         mapping.map(volumes -> withDocker(storage, volumes)).orElse(Map.of()).values().stream()
-            .flatMap(entry -> volumeParser.parse(storage.path("volumes"), entry).stream())
+            .flatMap(entry -> volumeParser.parse(storage.path(VOLUMES), entry).stream())
             .toList();
     if (parsed.size() > MAX_VOLUMES) {
-      context.add(storage.path("volumes"), "more than " + MAX_VOLUMES + " volumes", "remove some");
+      context.add(storage.path(VOLUMES), "more than " + MAX_VOLUMES + " volumes", "remove some");
     } else {
       new ReplicaValidator(context, nodes, driver).validate(parsed);
       new VolumePathValidator(context).validate(parsed);
@@ -61,20 +59,13 @@ final class StorageParser {
   }
 
   private Optional<Driver> driver(MappingReader storage) {
-    if (storage.has("driver")) {
-      return storage.optional("driver", DRIVER);
-    }
     if (nodes.count().isEmpty()) {
-      return Optional.empty();
+      return storage.read(DRIVER);
     }
-    boolean replicated = nodes.count().getAsInt() >= MIN_NODES_FOR_GLUSTER;
-    return storage.orDefault(
-        "driver",
-        DRIVER,
-        replicated ? Driver.GLUSTER : Driver.LOCAL,
-        replicated
-            ? "replicated storage for three or more nodes"
-            : "local storage for fewer than three nodes");
+    return storage.read(
+        nodes.count().getAsInt() >= MIN_NODES_FOR_GLUSTER
+            ? DRIVER.orDefault(Driver.GLUSTER, "replicated storage for three or more nodes")
+            : DRIVER.orDefault(Driver.LOCAL, "local storage for fewer than three nodes"));
   }
 
   /** Gluster daemons resolve names only to IPv4 addresses, so they would never find each other. */
@@ -95,7 +86,7 @@ final class StorageParser {
     Map<String, Entry> all = new LinkedHashMap<>();
     if (volumes.extent() == Extent.COMPLETE) {
       YamlNode empty = new YamlNode.Mapping(volumes.position(), Map.of(), Extent.COMPLETE);
-      SourcePosition position = context.positionOf(storage.path("volumes"));
+      SourcePosition position = context.positionOf(storage.path(VOLUMES));
       all.put(VolumeParser.DOCKER, new Entry(VolumeParser.DOCKER, position, empty));
     }
     all.putAll(volumes.byKey());

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.List;
@@ -18,15 +19,29 @@ import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 /** Parses one volume under {@code storage.volumes}. */
 final class VolumeParser {
   static final String DOCKER = "docker";
-  static final List<String> KEYS =
-      List.of("mount", "replicas", "bricks", "tree", "arbiter", "nodes");
+  static final SpecSection<VolumeSpec> KEYS = new SpecSection<>();
 
-  private static final HostPath DOCKER_MOUNT = new HostPath("/opt/docker");
-  private static final HostPath BRICKS = new HostPath("/gluster/volumes");
-  private static final ScalarParser<HostPath> BRICK_PATH =
-      ScalarParsers.custom(BRICKS.value(), HostPath::new);
-  private static final ScalarParser<VolumeSpec.Layout> TREE =
-      ScalarParsers.oneOf(YamlKeywords.of(VolumeSpec.Layout.values()));
+  private static final SpecKey<HostPath> MOUNT =
+      KEYS.key("mount", ScalarTypes.custom("/opt/docker", HostPath::new), VolumeSpec::mount)
+          .orDefault(new HostPath("/opt/docker"), "the standard location");
+  private static final SpecKey<Integer> REPLICAS =
+      KEYS.key("replicas", ScalarTypes.count("3"), VolumeSpec::replicas);
+  private static final SpecKey<HostPath> BRICKS =
+      KEYS.key(
+              "bricks",
+              ScalarTypes.custom(VolumeSpec.DEFAULT_BRICKS.value(), HostPath::new),
+              VolumeSpec::bricks)
+          .orDefault(VolumeSpec.DEFAULT_BRICKS, "the same for all volumes");
+  private static final SpecKey<VolumeSpec.Layout> TREE =
+      KEYS.key("tree", ScalarTypes.oneOf(VolumeSpec.Layout.values()), VolumeSpec::tree);
+  private static final SpecKey<NodeName> ARBITER =
+      KEYS.optionalKey("arbiter", NodeListParser.nameParser(), VolumeSpec::arbiter);
+  private static final String NODES =
+      KEYS.optionalCollection(
+          "nodes",
+          ValuePrinter.list(),
+          volume -> Optional.of(volume.nodes()).filter(listed -> !listed.isEmpty()));
+
   private static final int DEFAULT_REPLICAS = 3;
 
   private final ParseContext context;
@@ -44,7 +59,7 @@ final class VolumeParser {
     Optional<VolumeName> name = name(path, entry);
     return MappingReader.mapping(
             context, path, entry.value(), path.last() + ": {mount: /srv/media}")
-        .map(mapping -> new MappingReader(context, path, mapping, KEYS))
+        .map(mapping -> new MappingReader(context, path, mapping, KEYS.names()))
         .map(fields -> parseVolume(fields, name));
   }
 
@@ -67,7 +82,7 @@ final class VolumeParser {
         name,
         mount(fields, name, docker),
         replicas(fields, replicaNodes),
-        fields.orDefault("bricks", BRICK_PATH, BRICKS, "the same for all volumes"),
+        fields.read(BRICKS),
         tree(fields, docker),
         arbiter(fields),
         replicaNodes.orElse(List.of()));
@@ -76,31 +91,27 @@ final class VolumeParser {
   private static Optional<HostPath> mount(
       MappingReader fields, Optional<VolumeName> name, boolean docker) {
     String example = "/srv/" + name.map(VolumeName::value).orElse("media");
-    ScalarParser<HostPath> parser =
-        ScalarParsers.custom(docker ? DOCKER_MOUNT.value() : example, HostPath::new);
-    return docker
-        ? fields.orDefault("mount", parser, DOCKER_MOUNT, "the standard location")
-        : fields.required("mount", parser);
+    return fields.read(docker ? MOUNT : MOUNT.required().withExample(example));
   }
 
   private static Optional<VolumeSpec.Layout> tree(MappingReader fields, boolean docker) {
-    return fields.orDefault(
-        "tree",
-        TREE,
-        docker ? VolumeSpec.Layout.STANDARD : VolumeSpec.Layout.NONE,
-        docker ? "directories for config, logs, services and private" : "an empty volume");
+    return fields.read(
+        docker
+            ? TREE.orDefault(
+                VolumeSpec.Layout.STANDARD, "directories for config, logs, services and private")
+            : TREE.orDefault(VolumeSpec.Layout.NONE, "an empty volume"));
   }
 
   private Optional<NodeName> arbiter(MappingReader fields) {
-    Optional<NodeName> arbiter = fields.optional("arbiter", NodeListParser.nameParser());
-    arbiter.ifPresent(node -> nodes.requireDefined(node, fields.path("arbiter"), context));
+    Optional<NodeName> arbiter = fields.read(ARBITER);
+    arbiter.ifPresent(node -> nodes.requireDefined(node, fields.path(ARBITER), context));
     return arbiter;
   }
 
   /** Returns the nodes that hold replicas, if they are listed. */
   private Optional<List<NodeName>> replicaNodes(MappingReader fields) {
-    KeyPath path = fields.path("nodes");
-    Optional<YamlNode> tree = fields.node("nodes");
+    KeyPath path = fields.path(NODES);
+    Optional<YamlNode> tree = fields.node(NODES);
     if (tree.isPresent() && tree.get() instanceof YamlNode.Sequence list) {
       context.markExplicit(path);
       return new NodeListParser(context, nodes).parse(path, list);
@@ -116,26 +127,18 @@ final class VolumeParser {
   }
 
   private Optional<Integer> replicas(MappingReader fields, Optional<List<NodeName>> replicaNodes) {
-    ScalarParser<Integer> parser = ScalarParsers.count("3");
-    if (fields.has("replicas")) {
-      return fields.optional("replicas", parser);
+    if (driver.isEmpty() || (fields.has(NODES) && replicaNodes.isEmpty())) {
+      return fields.read(REPLICAS);
     }
-    if (driver.isEmpty() || (fields.has("nodes") && replicaNodes.isEmpty())) {
-      return Optional.empty();
+    if (driver.get() == Driver.LOCAL) {
+      return fields.read(REPLICAS.orDefault(1, "a local directory on each node"));
     }
-    return switch (driver.get()) {
-      case LOCAL -> fields.orDefault("replicas", parser, 1, "a local directory on each node");
-      case GLUSTER -> glusterReplicas(fields, parser, replicaNodes);
-    };
-  }
-
-  private Optional<Integer> glusterReplicas(
-      MappingReader fields, ScalarParser<Integer> parser, Optional<List<NodeName>> replicaNodes) {
-    if (fields.has("arbiter")) {
-      return fields.orDefault("replicas", parser, 2, "two replicas plus the arbiter");
+    if (fields.has(ARBITER)) {
+      return fields.read(REPLICAS.orDefault(2, "two replicas plus the arbiter"));
     }
-    return replicaNodes.isPresent()
-        ? fields.orDefault("replicas", parser, replicaNodes.get().size(), "one on each listed node")
-        : fields.orDefault("replicas", parser, DEFAULT_REPLICAS, "tolerates the loss of one node");
+    return fields.read(
+        replicaNodes.isPresent()
+            ? REPLICAS.orDefault(replicaNodes.get().size(), "one on each listed node")
+            : REPLICAS.orDefault(DEFAULT_REPLICAS, "tolerates the loss of one node"));
   }
 }

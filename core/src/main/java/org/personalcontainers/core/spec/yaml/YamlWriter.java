@@ -1,8 +1,8 @@
 package org.personalcontainers.core.spec.yaml;
 
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.personalcontainers.core.spec.tree.KeyPath;
@@ -31,14 +31,6 @@ final class YamlWriter {
     path = path.key(key);
     content.run();
     path = outer;
-  }
-
-  void mappingOrEmpty(String key, Map<?, ?> members, Runnable content) {
-    if (members.isEmpty()) {
-      value(key, "{}");
-    } else {
-      mapping(key, content);
-    }
   }
 
   private void line(String key, String text, Optional<ValueOrigin> origin) {

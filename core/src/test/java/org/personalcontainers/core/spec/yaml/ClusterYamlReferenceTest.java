@@ -7,16 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.tree.ValueOrigin;
 
 /** Checks that the annotated reference file is valid and covers every key. */
@@ -48,35 +46,34 @@ class ClusterYamlReferenceTest {
     assertEquals(3, example.size());
   }
 
-  @Test
-  void documentsEveryKey() {
-    Set<String> undocumented = new TreeSet<>(known().toList());
-    for (int i = 0; i < lines.size(); i++) {
-      keyOf(i)
-          .filter(undocumented::contains)
-          .filter(documentedKey(i)::contains)
-          .ifPresent(undocumented::remove);
-    }
-    assertEquals(Set.of(), undocumented);
+  @ParameterizedTest
+  @MethodSource("paths")
+  void documentsKey(String path) {
+    assertTrue(
+        documentedPaths().stream().anyMatch(documented -> documented.matches(pattern(path))),
+        "add " + path + " to " + REFERENCE + ", with a comment that gives its type and default");
   }
 
+  /** Also fails if a key is declared but its parser does not read it. */
   @ParameterizedTest
-  @MethodSource("groups")
-  void setsEveryKeyOfEverySection(String group, List<String> keys) {
-    ClusterSpecResult.Valid valid =
-        assertInstanceOf(
-            ClusterSpecResult.Valid.class,
-            ClusterYaml.parse("cluster.yml", String.join("\n", lines)));
+  @MethodSource("paths")
+  void readsKey(String path) {
     List<String> explicit =
-        valid.origins().byPath().entrySet().stream()
+        parse(String.join("\n", lines)).origins().byPath().entrySet().stream()
             .filter(entry -> entry.getValue() instanceof ValueOrigin.Line)
             .map(entry -> entry.getKey().toString())
             .toList();
-    for (String key : keys) {
-      assertTrue(
-          explicit.stream().anyMatch(path -> path.matches(group + key + "([.\\[].*)?")),
-          () -> group + key + " is not in " + explicit);
-    }
+    assertTrue(
+        explicit.stream().anyMatch(read -> read.matches(pattern(path) + "([.\\[].*)?")),
+        () -> path + " is not in " + explicit);
+  }
+
+  @Test
+  void printsEveryKeySoThatItParsesToTheSameValue() {
+    ClusterSpec spec = parse(String.join("\n", lines)).spec();
+    String printed = ClusterYaml.print(spec);
+    assertEquals(spec, parse(printed).spec());
+    known().forEach(key -> assertTrue(printed.contains(key + ":"), key));
   }
 
   @ParameterizedTest
@@ -90,47 +87,44 @@ class ClusterYamlReferenceTest {
         invalid::toString);
   }
 
-  static Stream<Arguments> groups() {
-    return Stream.of(
-        Arguments.of("", ClusterSpecParser.KEYS),
-        Arguments.of("nodes\\.[^.]+\\.", NodesParser.KEYS),
-        Arguments.of("networks\\.[^.]+\\.", NetworksParser.KEYS),
-        Arguments.of("storage\\.", StorageParser.KEYS),
-        Arguments.of("storage\\.volumes\\.[^.]+\\.", VolumeParser.KEYS),
-        Arguments.of("failover\\.", FailoverParser.KEYS),
-        Arguments.of("ingress\\.", IngressParser.KEYS),
-        Arguments.of("stacks\\.[^.]+\\.", StacksParser.KEYS));
+  static List<String> paths() {
+    return ClusterSpecParser.KEYS.keyPaths();
   }
 
   static Stream<String> known() {
-    return groups().flatMap(group -> keys(group.get()[1])).distinct();
+    return paths().stream().map(path -> path.substring(path.lastIndexOf('.') + 1)).distinct();
   }
 
-  private static Stream<String> keys(Object keys) {
-    return ((List<?>) keys).stream().map(String::valueOf);
+  private static String pattern(String path) {
+    return path.replace(".", "\\.").replace("NAME", ".+");
   }
 
-  private static Optional<String> keyOf(int index) {
-    String line = lines.get(index).strip();
-    int colon = line.indexOf(':');
-    return line.startsWith("#") || colon < 0
-        ? Optional.empty()
-        : Optional.of(line.substring(0, colon));
+  private static ClusterSpecResult.Valid parse(String text) {
+    ClusterSpecResult result = ClusterYaml.parse("cluster.yml", text);
+    return assertInstanceOf(ClusterSpecResult.Valid.class, result, result::toString);
   }
 
-  /**
-   * Returns the line's key if the comment above it gives its type, and either its default or that
-   * it is required.
-   */
-  private static Set<String> documentedKey(int index) {
-    int first = index;
-    while (first > 0 && lines.get(first - 1).strip().startsWith("#")) {
-      first--;
+  /** Returns the keys whose comment gives the type, and either the default or "Required". */
+  private static List<String> documentedPaths() {
+    List<String> documented = new ArrayList<>();
+    List<String> path = new ArrayList<>();
+    String comment = "";
+    for (String line : lines) {
+      String text = line.strip();
+      if (text.startsWith("#")) {
+        comment += text;
+        continue;
+      }
+      if (text.contains(":")) {
+        path.subList(line.indexOf(text) / 2, path.size()).clear();
+        path.add(text.substring(0, text.indexOf(':')));
+        if (comment.contains("Type: ")
+            && (comment.contains("Default: ") || comment.contains("Required"))) {
+          documented.add(String.join(".", path));
+        }
+      }
+      comment = "";
     }
-    String comment = String.join(" ", lines.subList(first, index));
-    boolean complete =
-        comment.contains("Type: ")
-            && (comment.contains("Default: ") || comment.contains("Required"));
-    return complete ? keyOf(index).map(Set::of).orElse(Set.of()) : Set.of();
+    return documented;
   }
 }

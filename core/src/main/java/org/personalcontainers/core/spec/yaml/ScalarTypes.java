@@ -2,18 +2,22 @@ package org.personalcontainers.core.spec.yaml;
 
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.SpellingSuggester;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.spec.tree.YamlScalars;
 
-/** Parsers for scalars. They follow YAML 1.2: the expected type decides how a value is read. */
-final class ScalarParsers {
+/** The types of scalars. They follow YAML 1.2: the expected type decides how a value is read. */
+final class ScalarTypes {
   private static final Set<String> BOOLEANS =
       Set.of("true", "True", "TRUE", "false", "False", "FALSE");
 
@@ -39,31 +43,31 @@ final class ScalarParsers {
 
   private static final Pattern STARTS_LIKE_NUMBER = Pattern.compile("[-+.0-9].*");
 
-  private ScalarParsers() {}
+  private ScalarTypes() {}
 
   /**
-   * Returns a parser for strings. Values that other parsers could read as another type must be
+   * Returns a type for strings. Values that other parsers could read as another type must be
    * quoted.
    */
-  static ScalarParser<String> text(String example) {
-    return new ScalarParser<>(example, ScalarParsers::text);
+  static ScalarType<String> text(String example) {
+    return new ScalarType<>(example, ScalarTypes::text);
   }
 
-  /** Returns a parser that creates a name from a string. */
-  static <T> ScalarParser<T> name(String example, Function<String, T> constructor) {
-    return new ScalarParser<>(example, scalar -> constructor.apply(text(scalar)));
+  /** Returns a type that creates a name from a string. */
+  static <T> ScalarType<T> name(String example, Function<String, T> constructor) {
+    return new ScalarType<>(example, scalar -> constructor.apply(text(scalar)));
   }
 
-  /** Returns a parser for a type with its own notation, regardless of quoting. */
-  static <T> ScalarParser<T> custom(String example, Function<String, T> parser) {
-    return new ScalarParser<>(example, scalar -> parser.apply(scalar.text()));
+  /** Returns a type with its own notation, regardless of quoting. */
+  static <T> ScalarType<T> custom(String example, Function<String, T> parser) {
+    return new ScalarType<>(example, scalar -> parser.apply(scalar.text()));
   }
 
   static String text(YamlNode.Scalar scalar) {
     if (scalar.style() == YamlNode.Style.PLAIN) {
       rejectOtherTypes(scalar.text());
     }
-    if (scalar.text().codePoints().anyMatch(ScalarParsers::isUnprintable)) {
+    if (scalar.text().codePoints().anyMatch(ScalarTypes::isUnprintable)) {
       throw new InvalidValueException(
           quoted(scalar.text()) + " contains a control character", "remove it");
     }
@@ -91,8 +95,8 @@ final class ScalarParsers {
     return control || Character.getType(codePoint) == Character.SURROGATE;
   }
 
-  static ScalarParser<Boolean> bool() {
-    return new ScalarParser<>("true", ScalarParsers::bool);
+  static ScalarType<Boolean> bool() {
+    return new ScalarType<>("true", ScalarTypes::bool, String::valueOf);
   }
 
   private static boolean bool(YamlNode.Scalar scalar) {
@@ -111,8 +115,8 @@ final class ScalarParsers {
     return NO.contains(lower) ? "false" : "true or false";
   }
 
-  static ScalarParser<Integer> count(String example) {
-    return new ScalarParser<>(example, scalar -> count(scalar, example));
+  static ScalarType<Integer> count(String example) {
+    return new ScalarType<>(example, scalar -> count(scalar, example), String::valueOf);
   }
 
   private static int count(YamlNode.Scalar scalar, String example) {
@@ -125,10 +129,36 @@ final class ScalarParsers {
         "use " + (number ? scalar.text() + " without quotes" : "a number such as " + example));
   }
 
-  /** Returns a parser for a fixed set of values. */
-  static <T> ScalarParser<T> oneOf(Map<String, T> choices) {
+  /** Returns a type for a fixed set of values. */
+  static <T> ScalarType<T> oneOf(Map<String, T> choices) {
     List<String> names = List.copyOf(choices.keySet());
-    return new ScalarParser<>(names.getFirst(), scalar -> oneOf(scalar, choices, names));
+    return new ScalarType<>(
+        names.getFirst(),
+        scalar -> oneOf(scalar, choices, names),
+        value ->
+            names.stream()
+                .filter(name -> Objects.equals(choices.get(name), value))
+                .findFirst()
+                .orElseThrow());
+  }
+
+  /** Returns a type for an enum whose keywords are the lowercase names of its constants. */
+  static <E extends Enum<E>> ScalarType<E> oneOf(E[] constants) {
+    return oneOf(YamlKeywords.of(constants));
+  }
+
+  /** Returns a type for an enum that is written as true or false. */
+  static <T> ScalarType<T> bool(T ifTrue, T ifFalse) {
+    return new ScalarType<>(
+        "true",
+        scalar -> bool(scalar) ? ifTrue : ifFalse,
+        value -> String.valueOf(ifTrue.equals(value)));
+  }
+
+  static String formatList(Collection<?> names) {
+    return names.stream()
+        .map(name -> YamlScalars.format(name.toString()))
+        .collect(Collectors.joining(", ", "[", "]"));
   }
 
   private static <T> T oneOf(YamlNode.Scalar scalar, Map<String, T> choices, List<String> names) {
