@@ -42,9 +42,9 @@ ingress:
       secret: dns_token                       # line 25
     home.example.org:
       provider: rfc2136                       # line 26
+      secret: home.key                        # line 26
       server: 192.168.1.5                     # line 26
       key: acme                               # line 26
       algorithm: hmac-sha256                  # default: supported by all name servers
-      secret: home.key                        # line 26
   wildcards: [home.example.org]               # line 27
 stacks: {}                                    # default: none
