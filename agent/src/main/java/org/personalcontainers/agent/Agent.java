@@ -22,10 +22,8 @@ import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.host.LinuxHost;
-import org.personalcontainers.agent.host.ProcessCommandRunner;
 import org.personalcontainers.agent.ingress.AcmeChallengeServer;
 import org.personalcontainers.agent.ingress.DockerProxyListener;
 import org.personalcontainers.agent.ingress.DockerSocketProxy;
@@ -57,11 +55,12 @@ import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.port.JoinToken;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
-import org.personalcontainers.gluster.host.LocalCommandRunner;
 import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -117,7 +116,8 @@ final class Agent implements AutoCloseable {
             new ProcessCommandRunner(List.of()),
             largeResponseLock);
     GlusterDaemon gluster =
-        new GlusterCliAdapter(node, new LocalCommandRunner(), FACT_CACHE_TTL, this::isRoutine);
+        new GlusterCliAdapter(
+            node, new ProcessCommandRunner(List.of()), FACT_CACHE_TTL, this::isRoutine);
     LinuxHost host =
         new LinuxHost(
             paths.root(), createCommandRunner(log, restart), FACT_CACHE_TTL, challenges::update);

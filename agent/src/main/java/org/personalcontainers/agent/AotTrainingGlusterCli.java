@@ -3,15 +3,15 @@ package org.personalcontainers.agent;
 import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.port.GlusterDaemon;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
-import org.personalcontainers.gluster.host.GlusterCommandRunner;
 
 /**
  * A stub gluster command for the AOT training run. It reports a pool with one peer and one volume.
  */
-final class AotTrainingGlusterCli implements GlusterCommandRunner {
+final class AotTrainingGlusterCli implements CommandRunner {
   private static final String SELF = "00000000-0000-4000-8000-000000000001";
 
   private static final String POOL =
@@ -52,7 +52,7 @@ final class AotTrainingGlusterCli implements GlusterCommandRunner {
   }
 
   @Override
-  public Outcome run(Duration timeout, List<String> arguments) {
+  public Result run(Duration timeout, List<String> arguments, String input) {
     String body =
         switch (arguments.getLast()) {
           case "list" -> POOL;
@@ -60,6 +60,6 @@ final class AotTrainingGlusterCli implements GlusterCommandRunner {
           default -> STATUS;
         };
     String output = "<?xml version=\"1.0\"?><cliOutput><opRet>0</opRet>" + body + "</cliOutput>";
-    return new Outcome.Exited(0, output, "");
+    return new Exited(0, output, "");
   }
 }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import org.personalcontainers.agent.host.CommandRunner;
-import org.personalcontainers.agent.host.ProcessCommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /**

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.transport.disk.FileStorage;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -105,7 +105,7 @@ final class ManagerUnit implements RequestHandler {
           Optional.empty();
       case CommandRunner.Exited(int exitCode, String output, String stderr) ->
           Optional.of(toError(subcommand, stderr.strip()));
-      case CommandRunner.Failed(String reason) -> Optional.of(toError(subcommand, reason));
+      case CommandRunner.Failed failed -> Optional.of(toError(subcommand, failed.reason()));
     };
   }
 

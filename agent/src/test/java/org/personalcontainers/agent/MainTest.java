@@ -6,13 +6,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.agent.host.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
 
 class MainTest {
   private final Deque<CommandRunner.Result> results =
       new ArrayDeque<>(
           List.of(
-              new CommandRunner.Failed("systemd-notify timed out"),
+              new CommandRunner.Aborted("systemd-notify timed out"),
               new CommandRunner.Exited(0, "", ""),
               new CommandRunner.Exited(0, "", "")));
 

@@ -13,13 +13,13 @@ import java.util.SortedMap;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.StackName;
@@ -275,7 +275,7 @@ public final class DockerEngine implements DockerDaemon {
           new DaemonResult.Done();
       case CommandRunner.Exited(int exitCode, String output, String stderr) ->
           new DaemonResult.Indeterminate("systemctl restart docker failed: " + stderr);
-      case CommandRunner.Failed(String reason) -> new DaemonResult.Indeterminate(reason);
+      case CommandRunner.Failed failed -> new DaemonResult.Indeterminate(failed.reason());
     };
   }
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.agent.host.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNodeId;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.List;
-import org.personalcontainers.agent.host.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.Fact;
 
 /**
@@ -34,7 +34,7 @@ record UnderlayInterface(DockerApiClient api, CommandRunner runner) {
       case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
           Fact.known(mtu(output, address));
       case CommandRunner.Exited exited -> Fact.known(DEFAULT_MTU);
-      case CommandRunner.Failed(String reason) -> Fact.unknown(reason);
+      case CommandRunner.Failed failed -> Fact.unknown(failed.reason());
     };
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.process.CommandRunner;
 
 /**
  * Finds the Docker bridge through which containers reach their host: docker_gwbridge for swarm

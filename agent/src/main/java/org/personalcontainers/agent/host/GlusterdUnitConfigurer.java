@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.HostStatus.GlusterdUnit;
 
 /**

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.personalcontainers.core.process.CommandRunner;
 
 /**
  * A command runner that detects that the JVM was upgraded on disk. The running JVM can then no

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.personalcontainers.core.process.CommandRunner;
 
 /**
  * Lists the network interfaces that can be the parent of a macvlan network, with or without an

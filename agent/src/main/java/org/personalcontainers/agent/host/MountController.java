@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.MountStatus;
 

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.IpAddress;
 
@@ -251,7 +252,7 @@ final class NftablesFirewall {
           Optional.empty();
       case CommandRunner.Exited(int exitCode, String output, String stderr) ->
           emptyIfUnsupported("cannot list the nftables rules: " + stderr.strip());
-      case CommandRunner.Failed(String reason) -> emptyIfUnsupported(reason);
+      case CommandRunner.Failed failed -> emptyIfUnsupported(failed.reason());
     };
   }
 

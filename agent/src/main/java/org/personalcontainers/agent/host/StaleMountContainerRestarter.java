@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 
 /**
@@ -110,7 +111,7 @@ final class StaleMountContainerRestarter {
       case CommandRunner.Exited(int exitCode, _, _) when exitCode == 0 -> RESTARTED;
       case CommandRunner.Exited(_, _, String stderr) ->
           "\"docker " + subcommand + "\" failed and must be run manually: " + stderr.strip();
-      case CommandRunner.Failed(String reason) -> reason;
+      case CommandRunner.Failed failed -> failed.reason();
     };
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.personalcontainers.core.process.CommandRunner;
 
 /**
  * Runs systemctl and other commands. A failed command results in an IOException with its error
@@ -108,7 +109,7 @@ final class SystemdClient {
                   + exitCode
                   + ": "
                   + stderr.strip());
-      case CommandRunner.Failed(String reason) -> throw new IOException(reason);
+      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
     };
   }
 }

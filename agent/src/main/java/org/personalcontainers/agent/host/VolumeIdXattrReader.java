@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.VolumeId;
 
 /**
@@ -90,7 +91,7 @@ final class VolumeIdXattrReader {
       case CommandRunner.Exited(int exitCode, String output, String stderr) ->
           throw new IOException(
               "getfattr failed with exit code " + exitCode + ": " + stderr.strip());
-      case CommandRunner.Failed(String reason) -> throw new IOException(reason);
+      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
     };
   }
 

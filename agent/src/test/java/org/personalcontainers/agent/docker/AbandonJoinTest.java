@@ -12,10 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.executor.StepExecutor;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.StepResult;
@@ -46,7 +46,7 @@ class AbandonJoinTest {
             PI2,
             daemon.docker(
                 directory,
-                (_, _, _) -> new CommandRunner.Failed("commands are not available in this test")),
+                (_, _, _) -> new CommandRunner.Aborted("commands are not available in this test")),
             unused(GlusterDaemon.class),
             unused(HostSystem.class),
             (_, _, _) -> Fact.unknown("no join is expected"),

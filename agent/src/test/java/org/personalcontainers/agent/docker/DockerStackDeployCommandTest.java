@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
@@ -138,7 +138,7 @@ class DockerStackDeployCommandTest {
   void timeoutIsUnknownOutcome() {
     DaemonResult.Indeterminate result =
         assertInstanceOf(
-            DaemonResult.Indeterminate.class, deploy(new CommandRunner.Failed("\"env -i ...\"")));
+            DaemonResult.Indeterminate.class, deploy(new CommandRunner.Aborted("\"env -i ...\"")));
     assertFalse(result.reason().contains("env -i"), result.reason());
   }
 

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.personalcontainers.agent.host.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
 
 /** A fake Docker daemon that returns stubbed responses byte for byte. */
 final class FakeDockerDaemon implements AutoCloseable {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
@@ -68,7 +68,7 @@ class IncompleteSwarmInitDetectorTest {
   private DockerEngine docker() {
     return daemon.docker(
         directory,
-        (_, _, _) -> new CommandRunner.Failed("commands are not available in this test"));
+        (_, _, _) -> new CommandRunner.Aborted("commands are not available in this test"));
   }
 
   private DaemonResult init() {

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
@@ -37,7 +37,7 @@ abstract class StackDaemonFixture {
     docker =
         daemon.docker(
             directory,
-            (_, _, _) -> new CommandRunner.Failed("commands are not available in this test"));
+            (_, _, _) -> new CommandRunner.Aborted("commands are not available in this test"));
     daemon
         .stub("GET /networks", 200, "[]")
         .stub("GET /swarm", 200, "{\"ID\":\"swarm\",\"Version\":{\"Index\":7}}");

@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -119,7 +119,7 @@ class StackInspectorTest extends StackDaemonFixture {
         new DockerEngine(
             directory,
             directory.resolve("docker.sock"),
-            (_, _, _) -> new CommandRunner.Failed("commands are not available in this test"),
+            (_, _, _) -> new CommandRunner.Aborted("commands are not available in this test"),
             busyLock);
     SwarmStatus status = docker.cluster().ifKnown().orElseThrow();
     assertEquals(Optional.empty(), status.stacks().ifKnown());

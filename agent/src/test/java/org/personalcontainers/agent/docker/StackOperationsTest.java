@@ -18,13 +18,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 
@@ -241,7 +241,7 @@ class StackOperationsTest {
   private StackOperations withRemovalTimeout(Duration timeout) {
     return new StackOperations(
         daemon.client(),
-        (limit, argv, input) -> new CommandRunner.Failed("none"),
+        (limit, argv, input) -> new CommandRunner.Aborted("none"),
         () -> Fact.unknown("not observed"),
         timeout);
   }

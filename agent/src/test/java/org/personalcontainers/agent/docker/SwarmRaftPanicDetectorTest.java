@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.agent.host.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmMembership.Inactive;

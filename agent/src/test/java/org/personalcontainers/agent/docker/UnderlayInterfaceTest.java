@@ -12,8 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.status.SwarmNetwork;
 
@@ -91,7 +91,7 @@ class UnderlayInterfaceTest {
   /** The MTU of an existing network cannot be changed. */
   @Test
   void createsNoOverlayWhileMtuIsUnknown() {
-    assertNotCreated(new CommandRunner.Failed("ip timed out after 5s"));
+    assertNotCreated(new CommandRunner.Aborted("ip timed out after 5s"));
     daemon.stubRaw("GET /info", "");
     assertNotCreated(links(1450));
   }

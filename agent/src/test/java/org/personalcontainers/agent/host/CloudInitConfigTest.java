@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 

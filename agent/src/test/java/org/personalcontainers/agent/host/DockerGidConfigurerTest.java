@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.GroupId;
 
 class DockerGidConfigurerTest {
@@ -29,7 +30,7 @@ class DockerGidConfigurerTest {
 
   private CommandRunner.Result run(List<String> argv, String slowCommand) {
     if (argv.getFirst().equals(slowCommand)) {
-      return new CommandRunner.Failed(slowCommand + " timed out after 30s");
+      return new CommandRunner.Aborted(slowCommand + " timed out after 30s");
     }
     commands.add(String.join(" ", argv));
     return new CommandRunner.Exited(0, "", "");

@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.status.HostStatus.GlusterdUnit;
 
 /** Tests glusterd's drop-in against a fake systemd. */
@@ -62,7 +64,7 @@ class GlusterdUnitConfigurerTest {
     CommandRunner busy =
         (_, argv, _) ->
             argv.contains("restart")
-                ? new CommandRunner.Failed("systemctl timed out after 60s")
+                ? new CommandRunner.Aborted("systemctl timed out after 60s")
                 : new CommandRunner.Exited(0, properties, "");
     new GlusterdUnitConfigurer(files, busy).configure();
     properties = asProperties(files.read(DROP_IN).orElseThrow());

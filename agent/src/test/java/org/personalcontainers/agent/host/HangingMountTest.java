@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
@@ -105,7 +106,7 @@ class HangingMountTest {
 
   @Test
   void keepsSlowMountEvenIfClientIsNotFound() throws IOException {
-    stat = new CommandRunner.Failed("timed out");
+    stat = new CommandRunner.Aborted("timed out");
     assertMount(MountStatus.Health.SLOW, DaemonResult.Busy.class);
     assertEquals(List.of(), actions);
   }

@@ -12,11 +12,11 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
-import org.personalcontainers.gluster.host.GlusterCommandRunner.Outcome;
 
 /** Tests the temporary mount that the Gluster adapter creates to trigger a heal. */
 class HealMountTest {
@@ -35,11 +35,11 @@ class HealMountTest {
     GlusterCliAdapter gluster =
         new GlusterCliAdapter(
             new NodeName("pi1"),
-            (timeout, argv) -> {
+            (timeout, argv, _) -> {
               if (argv.getFirst().equals("mount")) {
                 mountPoints.add(argv.getLast());
               }
-              return new Outcome.Exited(0, PENDING_HEAL, "");
+              return new CommandRunner.Exited(0, PENDING_HEAL, "");
             },
             Duration.ZERO);
     gluster.heal(new VolumeName("data"));

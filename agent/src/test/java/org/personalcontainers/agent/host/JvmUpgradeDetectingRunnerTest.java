@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 
 /** A package upgrade can replace the JVM long before the agent is restarted. */
 class JvmUpgradeDetectingRunnerTest {
   private static final CommandRunner.Result SUCCESS = new CommandRunner.Exited(0, "", "");
-  private static final CommandRunner.Result FAILURE = new CommandRunner.Failed("cannot run nft");
+  private static final CommandRunner.Result FAILURE = new CommandRunner.Aborted("cannot run nft");
 
   @TempDir Path home;
 

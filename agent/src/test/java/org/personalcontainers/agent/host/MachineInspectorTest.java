@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.Fact;
@@ -47,7 +48,7 @@ class MachineInspectorTest {
   private MachineInspector inspector() {
     CommandRunner none =
         (timeout, argv, input) ->
-            new CommandRunner.Failed("commands are not available in this test");
+            new CommandRunner.Aborted("commands are not available in this test");
     NodeFileSystem files = new NodeFileSystem(root);
     return new MachineInspector(files, new MacvlanParentInterfaces(files, none));
   }

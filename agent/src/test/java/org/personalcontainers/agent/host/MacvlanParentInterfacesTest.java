@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 
 class MacvlanParentInterfacesTest {
   private static final String LINKS =
@@ -57,7 +58,7 @@ class MacvlanParentInterfacesTest {
 
   @Test
   void returnsUnknownInsteadOfEmptyOnFailure() {
-    assertEquals(Optional.empty(), names(new CommandRunner.Failed("ip is not installed")));
+    assertEquals(Optional.empty(), names(new CommandRunner.Aborted("ip is not installed")));
     assertEquals(Optional.empty(), names(new CommandRunner.Exited(1, LINKS, "not permitted")));
     assertEquals(Optional.empty(), names(new CommandRunner.Exited(0, "", "")));
     assertEquals(Optional.empty(), names(new CommandRunner.Exited(0, "[]", "")));

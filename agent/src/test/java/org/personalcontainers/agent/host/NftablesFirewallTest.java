@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.IpAddress;
 
 class NftablesFirewallTest {

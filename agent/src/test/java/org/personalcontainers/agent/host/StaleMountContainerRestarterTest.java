@@ -13,6 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
@@ -186,7 +187,7 @@ class StaleMountContainerRestarterTest {
   @Test
   void checksAgainAfterFailedInspect() {
     StaleMountContainerRestarter restarter = restarter();
-    inspected = new CommandRunner.Failed("docker timed out after 30000 ms");
+    inspected = new CommandRunner.Aborted("docker timed out after 30000 ms");
     assertEquals(List.of(), actions(restarter, mounted("0:60")));
     inspected = new CommandRunner.Exited(1, CONTAINERS, "Error: No such object: six");
     assertEquals(BOTH, actions(restarter, mounted("0:60")));

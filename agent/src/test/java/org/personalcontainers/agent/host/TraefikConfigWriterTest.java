@@ -23,6 +23,7 @@ import org.personalcontainers.core.cert.ChallengeToken;
 import org.personalcontainers.core.cert.PrivateKeyPem;
 import org.personalcontainers.core.cert.TlsCertificate;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 
 /** Tests which files Traefik finds, and when. */
 class TraefikConfigWriterTest {

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
@@ -114,7 +116,7 @@ class VolumeDirectoryTreeTest {
     Process process = new ProcessBuilder(command).start();
     hanging.add(process);
     assertEquals('\n', process.getInputStream().read());
-    return new CommandRunner.Failed("timed out");
+    return new CommandRunner.Aborted("timed out");
   }
 
   private VolumeDirectoryTree hangingTree() {

@@ -37,7 +37,8 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
       List.of("spec", "compose", "cert", "status", "ledger", "step", "node", "json", "plan");
 
   /** These packages can depend on all layers, but not on each other. */
-  private static final List<String> CORE_TOP_PACKAGES = List.of("acme", "api", "check", "port");
+  private static final List<String> CORE_TOP_PACKAGES =
+      List.of("acme", "api", "check", "port", "process");
 
   private static final Pattern VAGUE_NAME =
       Pattern.compile(
@@ -183,6 +184,8 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
   private ArchRule pure() {
     return noClasses()
         .that(are(resideInAnyPackage(tree("core"), tree("gluster.plan"), tree("manager.planner"))))
+        .and()
+        .resideOutsideOfPackage(tree("core.process"))
         .should()
         .callCodeUnitWhere(
             DescribedPredicate.describe(

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.gluster.host.GlusterCommandRunner;
-import org.personalcontainers.gluster.host.LocalCommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.RealNode;
 
 /** Runs commands on a real node, as its agent would. */
-final class NsenterProcessRunner implements GlusterCommandRunner {
+final class NsenterProcessRunner implements CommandRunner {
   private static final List<String> ENVIRONMENT =
       List.of(
           "/usr/bin/env",
@@ -20,18 +20,18 @@ final class NsenterProcessRunner implements GlusterCommandRunner {
           "LC_ALL=C");
 
   private final RealNode node;
-  private final GlusterCommandRunner local = new LocalCommandRunner();
+  private final CommandRunner local = new ProcessCommandRunner(List.of());
 
   NsenterProcessRunner(RealNode node) {
     this.node = node;
   }
 
   @Override
-  public Outcome run(Duration timeout, List<String> arguments) {
+  public Result run(Duration timeout, List<String> arguments, String input) {
     try {
-      return local.run(timeout, withNsenter(arguments));
+      return local.run(timeout, withNsenter(arguments), input);
     } catch (LabException e) {
-      return new Outcome.NotStarted(e.getMessage());
+      return new NotStarted(e.getMessage());
     }
   }
 

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.agent.docker.DockerEngine;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNodes;
 

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.personalcontainers.agent.host.CommandRunner;
-import org.personalcontainers.agent.host.ProcessCommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 
 /** Tests how the packages' install scripts affect a busy node. */
 class AotCacheBuildTest {

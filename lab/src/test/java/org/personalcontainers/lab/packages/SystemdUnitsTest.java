@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.agent.host.CommandRunner;
-import org.personalcontainers.agent.host.ProcessCommandRunner;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 
 /** Tests the daemons' systemd units. */
 class SystemdUnitsTest {

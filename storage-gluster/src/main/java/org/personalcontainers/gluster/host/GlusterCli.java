@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.Fact;
 
 /** Runs the gluster CLI and parses its output. */
 final class GlusterCli {
   private static final Duration LOCAL_QUERY_TIMEOUT = Duration.ofSeconds(10);
 
-  private final GlusterCommandRunner runner;
+  private final CommandRunner runner;
   private final GlusterShell shell;
 
-  GlusterCli(GlusterCommandRunner runner) {
+  GlusterCli(CommandRunner runner) {
     this.runner = runner;
     this.shell = new GlusterShell(runner);
   }
@@ -42,12 +43,9 @@ final class GlusterCli {
     List<String> arguments = new ArrayList<>(List.of("gluster", "--mode=script", "--xml"));
     arguments.addAll(args);
     return switch (runner.run(timeout, arguments)) {
-      case GlusterCommandRunner.Outcome.Exited(int exit, String out, String err) ->
-          parse(exit, out, err);
-      case GlusterCommandRunner.Outcome.Aborted(String reason) ->
-          new GlusterReply.NoResponse(reason);
-      case GlusterCommandRunner.Outcome.NotStarted(String reason) ->
-          new GlusterReply.NoResponse(reason);
+      case CommandRunner.Exited(int exit, String out, String err) -> parse(exit, out, err);
+      case CommandRunner.Aborted(String reason) -> new GlusterReply.NoResponse(reason);
+      case CommandRunner.NotStarted(String reason) -> new GlusterReply.NoResponse(reason);
     };
   }
 
@@ -76,26 +74,24 @@ final class GlusterCli {
   /** Runs a command that prints plain text even with --xml. */
   DaemonResult runPlain(Duration timeout, String... args) {
     return switch (execute(timeout, args)) {
-      case GlusterCommandRunner.Outcome.Exited(int exit, String out, String err) ->
+      case CommandRunner.Exited(int exit, String out, String err) ->
           exit == 0 ? new DaemonResult.Done() : GlusterErrors.classify(errorText(exit, out, err));
-      case GlusterCommandRunner.Outcome.Aborted(String reason) ->
-          new DaemonResult.Indeterminate(reason);
-      case GlusterCommandRunner.Outcome.NotStarted(String reason) ->
-          new DaemonResult.Indeterminate(reason);
+      case CommandRunner.Aborted(String reason) -> new DaemonResult.Indeterminate(reason);
+      case CommandRunner.NotStarted(String reason) -> new DaemonResult.Indeterminate(reason);
     };
   }
 
   /** Runs a query that prints plain text. */
   Fact<String> queryPlain(Duration timeout, String... args) {
     return switch (execute(timeout, args)) {
-      case GlusterCommandRunner.Outcome.Exited(int exit, String out, String err) ->
+      case CommandRunner.Exited(int exit, String out, String err) ->
           exit == 0 ? Fact.known(out) : Fact.unknown(errorText(exit, out, err));
-      case GlusterCommandRunner.Outcome.Aborted(String reason) -> Fact.unknown(reason);
-      case GlusterCommandRunner.Outcome.NotStarted(String reason) -> Fact.unknown(reason);
+      case CommandRunner.Aborted(String reason) -> Fact.unknown(reason);
+      case CommandRunner.NotStarted(String reason) -> Fact.unknown(reason);
     };
   }
 
-  private GlusterCommandRunner.Outcome execute(Duration timeout, String... args) {
+  private CommandRunner.Result execute(Duration timeout, String... args) {
     List<String> arguments = new ArrayList<>(List.of("gluster", "--mode=script"));
     arguments.addAll(List.of(args));
     return runner.run(timeout, arguments);

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.GlusterDaemon;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
@@ -41,7 +42,7 @@ public final class GlusterCliAdapter implements GlusterDaemon {
    *
    * @param cacheTtl how long the results of expensive queries are cached
    */
-  public GlusterCliAdapter(NodeName node, GlusterCommandRunner runner, Duration cacheTtl) {
+  public GlusterCliAdapter(NodeName node, CommandRunner runner, Duration cacheTtl) {
     this(node, runner, cacheTtl, () -> false);
   }
 
@@ -52,10 +53,7 @@ public final class GlusterCliAdapter implements GlusterDaemon {
    *     change; a heal count of zero is then cached longer
    */
   public GlusterCliAdapter(
-      NodeName node,
-      GlusterCommandRunner runner,
-      Duration cacheTtl,
-      BooleanSupplier isBackgroundPoll) {
+      NodeName node, CommandRunner runner, Duration cacheTtl, BooleanSupplier isBackgroundPoll) {
     this(
         node,
         runner,
@@ -71,13 +69,13 @@ public final class GlusterCliAdapter implements GlusterDaemon {
    * @param handshakeTimeout a handshake that takes longer is considered stuck
    */
   public GlusterCliAdapter(
-      NodeName node, GlusterCommandRunner runner, Duration cacheTtl, Duration handshakeTimeout) {
+      NodeName node, CommandRunner runner, Duration cacheTtl, Duration handshakeTimeout) {
     this(node, runner, cacheTtl, () -> false, handshakeTimeout, AsyncHealCount.DEFAULT_TIMEOUT);
   }
 
   GlusterCliAdapter(
       NodeName node,
-      GlusterCommandRunner runner,
+      CommandRunner runner,
       Duration cacheTtl,
       BooleanSupplier isBackgroundPoll,
       Duration handshakeTimeout,

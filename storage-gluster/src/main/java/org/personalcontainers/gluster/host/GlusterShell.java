@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import org.personalcontainers.gluster.host.GlusterCommandRunner.Session;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner.Session;
 
 /**
  * The interactive gluster shell. A query costs one fiftieth of starting a new process. The shell
@@ -25,7 +26,7 @@ final class GlusterShell {
   /** Longer than the polling interval while a change is expected. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
 
-  private final GlusterCommandRunner runner;
+  private final CommandRunner runner;
   private final Duration timeout;
   private final Duration idleTimeout;
   private final ReentrantLock lock = new ReentrantLock();
@@ -33,7 +34,7 @@ final class GlusterShell {
   private boolean enabled = true;
   private long lastUsed;
 
-  GlusterShell(GlusterCommandRunner runner) {
+  GlusterShell(CommandRunner runner) {
     this(runner, RESPONSE_TIMEOUT, IDLE_TIMEOUT);
   }
 
@@ -43,7 +44,7 @@ final class GlusterShell {
    * @param timeout how long to wait for one response
    * @param idleTimeout how long the process stays open after the last query
    */
-  GlusterShell(GlusterCommandRunner runner, Duration timeout, Duration idleTimeout) {
+  GlusterShell(CommandRunner runner, Duration timeout, Duration idleTimeout) {
     this.runner = runner;
     this.timeout = timeout;
     this.idleTimeout = idleTimeout;

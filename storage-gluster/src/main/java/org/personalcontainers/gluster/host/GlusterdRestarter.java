@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 
 /** Restarts the local glusterd, which then reloads its state from disk. */
 final class GlusterdRestarter {
@@ -17,9 +18,9 @@ final class GlusterdRestarter {
   private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(60);
 
   private final VolumeInspector inspector;
-  private final GlusterCommandRunner runner;
+  private final CommandRunner runner;
 
-  GlusterdRestarter(VolumeInspector inspector, GlusterCommandRunner runner) {
+  GlusterdRestarter(VolumeInspector inspector, CommandRunner runner) {
     this.inspector = inspector;
     this.runner = runner;
   }
@@ -58,8 +59,7 @@ final class GlusterdRestarter {
   }
 
   private boolean succeeds(Duration timeout, List<String> command) {
-    return runner.run(timeout, command)
-            instanceof GlusterCommandRunner.Outcome.Exited(int exit, _, _)
+    return runner.run(timeout, command) instanceof CommandRunner.Exited(int exit, _, _)
         && exit == 0;
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 
 /**
@@ -15,9 +16,9 @@ import org.personalcontainers.core.spec.NodeName;
 final class HostsFileCheck {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final GlusterCommandRunner runner;
+  private final CommandRunner runner;
 
-  HostsFileCheck(GlusterCommandRunner runner) {
+  HostsFileCheck(CommandRunner runner) {
     this.runner = runner;
   }
 
@@ -30,11 +31,10 @@ final class HostsFileCheck {
 
   /** Looks up all names in one process, which fails without reporting the missing name. */
   private boolean allResolve(Collection<NodeName> names) {
-    return lookUp(names) instanceof GlusterCommandRunner.Outcome.Exited(int exit, _, _)
-        && exit == 0;
+    return lookUp(names) instanceof CommandRunner.Exited(int exit, _, _) && exit == 0;
   }
 
-  private GlusterCommandRunner.Outcome lookUp(Collection<NodeName> names) {
+  private CommandRunner.Result lookUp(Collection<NodeName> names) {
     Stream<String> args = names.stream().map(NodeName::value).distinct();
     return runner.run(
         TIMEOUT, Stream.concat(Stream.of("getent", "-s", "files", "hosts"), args).toList());
@@ -42,13 +42,13 @@ final class HostsFileCheck {
 
   private Optional<DaemonResult> findBlocker(NodeName name) {
     return switch (lookUp(List.of(name))) {
-      case GlusterCommandRunner.Outcome.Exited(int exit, String out, String err) ->
+      case CommandRunner.Exited(int exit, String out, String err) ->
           exit == 0
               ? Optional.empty()
               : Optional.of(new DaemonResult.Rejected(name + " is not in the hosts file"));
-      case GlusterCommandRunner.Outcome.Aborted(String reason) ->
+      case CommandRunner.Aborted(String reason) ->
           Optional.of(new DaemonResult.Indeterminate(reason));
-      case GlusterCommandRunner.Outcome.NotStarted(String reason) ->
+      case CommandRunner.NotStarted(String reason) ->
           Optional.of(new DaemonResult.Indeterminate(reason));
     };
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 
 /**
@@ -17,9 +18,9 @@ final class LocalBricks {
   private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
 
   private final NodeName node;
-  private final GlusterCommandRunner runner;
+  private final CommandRunner runner;
 
-  LocalBricks(NodeName node, GlusterCommandRunner runner) {
+  LocalBricks(NodeName node, CommandRunner runner) {
     this.node = node;
     this.runner = runner;
   }
@@ -50,7 +51,7 @@ final class LocalBricks {
     String path = location.path().value();
     List<String> find = List.of("find", path, "-maxdepth", "0", "-type", "d", "-empty");
     return switch (runner.run(TIMEOUT, find)) {
-      case GlusterCommandRunner.Outcome.Exited(int exit, String out, String err) ->
+      case CommandRunner.Exited(int exit, String out, String err) ->
           out.strip().equals(path)
               ? Optional.empty()
               : Optional.of(
@@ -58,9 +59,9 @@ final class LocalBricks {
                       path
                           + " is not an empty directory"
                           + (err.isBlank() ? "" : ": " + err.strip())));
-      case GlusterCommandRunner.Outcome.Aborted(String reason) ->
+      case CommandRunner.Aborted(String reason) ->
           Optional.of(new DaemonResult.Indeterminate(reason));
-      case GlusterCommandRunner.Outcome.NotStarted(String reason) ->
+      case CommandRunner.NotStarted(String reason) ->
           Optional.of(new DaemonResult.Indeterminate(reason));
     };
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
@@ -32,9 +33,9 @@ final class PeerReachabilityCheck {
   private static final String UNROUTABLE_PREFIX = "255.255.255.255 ";
 
   private final VolumeInspector inspector;
-  private final GlusterCommandRunner runner;
+  private final CommandRunner runner;
 
-  PeerReachabilityCheck(VolumeInspector inspector, GlusterCommandRunner runner) {
+  PeerReachabilityCheck(VolumeInspector inspector, CommandRunner runner) {
     this.inspector = inspector;
     this.runner = runner;
   }
@@ -56,10 +57,9 @@ final class PeerReachabilityCheck {
 
   private boolean isUnreachable(String host) {
     return switch (runner.run(TIMEOUT, List.of("bash", "-c", CONNECT_SCRIPT, host))) {
-      case GlusterCommandRunner.Outcome.Exited(_, _, String error) ->
-          UNREACHABLE_ERROR.matcher(error).find();
-      case GlusterCommandRunner.Outcome.Aborted timedOut -> true;
-      case GlusterCommandRunner.Outcome.NotStarted notStarted -> false;
+      case CommandRunner.Exited(_, _, String error) -> UNREACHABLE_ERROR.matcher(error).find();
+      case CommandRunner.Aborted timedOut -> true;
+      case CommandRunner.NotStarted notStarted -> false;
     };
   }
 
@@ -69,7 +69,7 @@ final class PeerReachabilityCheck {
    */
   private boolean isRemoved(String host) {
     return runner.run(TIMEOUT, List.of("getent", "-s", "files", "hosts", host))
-            instanceof GlusterCommandRunner.Outcome.Exited(_, String line, _)
+            instanceof CommandRunner.Exited(_, String line, _)
         && line.startsWith(UNROUTABLE_PREFIX);
   }
 

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.VolumeName;
 
 /**
@@ -27,9 +28,9 @@ final class PendingHealLookup {
       Pattern.compile("<gfid:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})>");
 
   private final GlusterCli gluster;
-  private final GlusterCommandRunner runner;
+  private final CommandRunner runner;
 
-  PendingHealLookup(GlusterCli gluster, GlusterCommandRunner runner) {
+  PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
     this.gluster = gluster;
     this.runner = runner;
   }
@@ -101,8 +102,7 @@ final class PendingHealLookup {
 
   /** Returns the command's output, or empty if it failed. */
   private Optional<String> outputOf(Duration timeout, List<String> arguments) {
-    return runner.run(timeout, arguments)
-                instanceof GlusterCommandRunner.Outcome.Exited(int exit, String out, _)
+    return runner.run(timeout, arguments) instanceof CommandRunner.Exited(int exit, String out, _)
             && exit == 0
         ? Optional.of(out)
         : Optional.empty();

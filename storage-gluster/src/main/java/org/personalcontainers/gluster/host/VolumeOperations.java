@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
@@ -28,7 +29,7 @@ final class VolumeOperations {
       VolumeInspector inspector,
       GlusterdRestarter restarter,
       NodeName node,
-      GlusterCommandRunner runner) {
+      CommandRunner runner) {
     this.gluster = gluster;
     this.inspector = inspector;
     this.restarter = restarter;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 
@@ -97,10 +98,9 @@ class CorruptOutputTest {
               GlusterSamples.text(
                   GlusterSamples.ALL.get(random.nextInt(GlusterSamples.ALL.size()))),
               random);
-      GlusterCommandRunner.Outcome outcome =
-          new GlusterCommandRunner.Outcome.Exited(random.nextInt(3), text, "");
+      CommandRunner.Result outcome = new CommandRunner.Exited(random.nextInt(3), text, "");
       GlusterCliAdapter gluster =
-          new GlusterCliAdapter(new NodeName("pi1"), (_, _) -> outcome, Duration.ZERO);
+          new GlusterCliAdapter(new NodeName("pi1"), (_, _, _) -> outcome, Duration.ZERO);
       gluster.pool();
       gluster.volumes();
       gluster.set(DATA, new TreeMap<>());

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -83,9 +84,7 @@ class GlusterOperationsTest {
 
   @Test
   void reportsUnknownOutcomeWhenDaemonIsDown() {
-    runner.respond(
-        "--mode=script",
-        new GlusterCommandRunner.Outcome.Exited(1, GlusterSamples.DAEMON_DOWN, ""));
+    runner.respond("--mode=script", new CommandRunner.Exited(1, GlusterSamples.DAEMON_DOWN, ""));
     for (Supplier<DaemonResult> command : commands()) {
       assertInstanceOf(DaemonResult.Indeterminate.class, command.get());
     }
@@ -94,8 +93,7 @@ class GlusterOperationsTest {
 
   @Test
   void reportsUnknownOutcomeWhenCommandTimesOut() {
-    runner.respond(
-        "--mode=script", new GlusterCommandRunner.Outcome.Aborted("timed out after 60 s"));
+    runner.respond("--mode=script", new CommandRunner.Aborted("timed out after 60 s"));
     for (Supplier<DaemonResult> command : commands()) {
       assertInstanceOf(DaemonResult.Indeterminate.class, command.get());
     }
@@ -103,9 +101,7 @@ class GlusterOperationsTest {
 
   @Test
   void reportsUnknownOutcomeWhenGlusterRequestTimesOut() {
-    runner.respond(
-        "--mode=script",
-        new GlusterCommandRunner.Outcome.Exited(1, "Error : Request timed out\n", ""));
+    runner.respond("--mode=script", new CommandRunner.Exited(1, "Error : Request timed out\n", ""));
     for (Supplier<DaemonResult> command : commands()) {
       assertInstanceOf(DaemonResult.Indeterminate.class, command.get());
     }
@@ -116,7 +112,7 @@ class GlusterOperationsTest {
     runner.respondWithSample("--mode=script", "busy.xml");
     runner.respond(
         "volume heal",
-        new GlusterCommandRunner.Outcome.Exited(
+        new CommandRunner.Exited(
             1,
             "Launching heal operation to perform index self heal on volume data has been"
                 + " unsuccessful:\n",
@@ -128,7 +124,7 @@ class GlusterOperationsTest {
 
   @Test
   void rejectsNodesMissingFromHostsFile() {
-    runner.respond("getent", new GlusterCommandRunner.Outcome.Exited(2, "", ""));
+    runner.respond("getent", new CommandRunner.Exited(2, "", ""));
     assertTrue(reason(gluster.probe(new NodeName("pi2"))).contains("hosts file"));
     assertTrue(reason(create(options())).contains("hosts file"));
     assertTrue(
@@ -142,8 +138,7 @@ class GlusterOperationsTest {
     runner.respondWithSample("volume create", "done.xml");
     assertEquals(new DaemonResult.Done(), create(options()));
     assertEquals(List.of("getent -s files hosts pi1 pi2 pi3"), runner.executedMatching("getent"));
-    GlusterCommandRunner.Outcome missing =
-        new GlusterCommandRunner.Outcome.Exited(2, "192.168.77.11 pi1\n", "");
+    CommandRunner.Result missing = new CommandRunner.Exited(2, "192.168.77.11 pi1\n", "");
     runner.respond("hosts pi1 pi2 pi3", missing).respond("hosts pi2", missing);
     assertEquals("pi2 is not in the hosts file", reason(create(options())));
   }
@@ -235,7 +230,7 @@ class GlusterOperationsTest {
   void reportsBusyWhileSelfHealDaemonStarts() {
     runner.respond(
         "volume heal",
-        new GlusterCommandRunner.Outcome.Exited(
+        new CommandRunner.Exited(
             1,
             "Launching heal operation to perform index self heal on volume data has been"
                 + " unsuccessful:\n",
@@ -257,7 +252,7 @@ class GlusterOperationsTest {
   void runsNoCommandWhilePeerFailureIsUndetected() {
     runner
         .respondWithSample("pool list", "pool-list.xml")
-        .respond("24007\" pi3", new GlusterCommandRunner.Outcome.Aborted("timed out after 3 s"));
+        .respond("24007\" pi3", new CommandRunner.Aborted("timed out after 3 s"));
     for (Supplier<DaemonResult> command : commands()) {
       assertTrue(
           assertInstanceOf(DaemonResult.Busy.class, command.get())
@@ -275,9 +270,7 @@ class GlusterOperationsTest {
     runner
         .respondWithSample("pool list", "pool-list.xml")
         .respondWithSample("volume set", "done.xml")
-        .respond(
-            "24007\" pi3",
-            new GlusterCommandRunner.Outcome.Exited(1, "", "bash: connect: " + error));
+        .respond("24007\" pi3", new CommandRunner.Exited(1, "", "bash: connect: " + error));
     return gluster.set(DATA, options("auth.allow", "pi1,pi2"));
   }
 

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
@@ -87,10 +88,9 @@ class GlusterOutputFuzzTest {
   @MethodSource("outputs")
   @FuzzTest
   void fuzzesAdapter(byte[] bytes) {
-    GlusterCommandRunner.Outcome outcome =
-        new GlusterCommandRunner.Outcome.Exited(0, text(bytes), "");
+    CommandRunner.Result outcome = new CommandRunner.Exited(0, text(bytes), "");
     GlusterCliAdapter gluster =
-        new GlusterCliAdapter(new NodeName("pi1"), (timeout, args) -> outcome, Duration.ZERO);
+        new GlusterCliAdapter(new NodeName("pi1"), (timeout, args, _) -> outcome, Duration.ZERO);
     List<Fact<?>> facts = List.of(gluster.pool(), gluster.volumes());
     List<DaemonResult> results =
         List.of(

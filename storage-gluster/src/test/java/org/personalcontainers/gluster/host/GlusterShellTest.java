@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 
 /** Tests that the shell is used while it responds and bypassed when it does not. */
 class GlusterShellTest {
@@ -97,8 +99,8 @@ class GlusterShellTest {
   }
 
   /** Runs the current script in a real process instead of the gluster shell. */
-  private static final class ScriptSessionRunner implements GlusterCommandRunner {
-    private final LocalCommandRunner local = new LocalCommandRunner();
+  private static final class ScriptSessionRunner implements CommandRunner {
+    private final CommandRunner local = new ProcessCommandRunner(List.of());
     private final List<ProcessHandle> processes = new ArrayList<>();
     private String script = "";
 
@@ -108,7 +110,7 @@ class GlusterShellTest {
     }
 
     @Override
-    public Outcome run(Duration timeout, List<String> arguments) {
+    public Result run(Duration timeout, List<String> arguments, String input) {
       return local.run(timeout, arguments);
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Brick.State;
@@ -18,8 +19,8 @@ import org.personalcontainers.core.status.PeerId;
 
 /** Tests reading the pool and its volumes. A failure must never be reported as an absence. */
 class GlusterStatusTest extends HealthyPoolFixture {
-  private static final GlusterCommandRunner.Outcome LOCK_CONFLICT =
-      new GlusterCommandRunner.Outcome.Exited(
+  private static final CommandRunner.Result LOCK_CONFLICT =
+      new CommandRunner.Exited(
           0,
           "<?xml"
               + " version=\"1.0\"?><cliOutput><opRet>-1</opRet><opErrno>30802</opErrno><opErrstr>Another"
@@ -123,15 +124,14 @@ class GlusterStatusTest extends HealthyPoolFixture {
 
   @Test
   void reportsUnknownWhenDaemonIsDown() {
-    runner.respond(
-        "gluster", new GlusterCommandRunner.Outcome.Exited(1, GlusterSamples.DAEMON_DOWN, ""));
+    runner.respond("gluster", new CommandRunner.Exited(1, GlusterSamples.DAEMON_DOWN, ""));
     assertInstanceOf(Fact.Unknown.class, gluster.pool());
     assertVolumesUnknown("Connection failed");
   }
 
   @Test
   void reportsUnknownWhenGlusterIsNotInstalled() {
-    runner.respond("gluster", new GlusterCommandRunner.Outcome.NotStarted("no such program"));
+    runner.respond("gluster", new CommandRunner.NotStarted("no such program"));
     assertInstanceOf(Fact.Unknown.class, gluster.pool());
     assertVolumesUnknown("no such program");
   }
@@ -158,16 +158,13 @@ class GlusterStatusTest extends HealthyPoolFixture {
 
   @Test
   void reportsUnknownWhenStatusFails() {
-    healthy()
-        .respond("volume status", new GlusterCommandRunner.Outcome.Aborted("timed out after 10 s"));
+    healthy().respond("volume status", new CommandRunner.Aborted("timed out after 10 s"));
     assertVolumesUnknown("timed out after");
     runner.respondWithSample("volume status", "busy.xml");
     assertVolumesUnknown("Another transaction is in progress");
     runner.respond("volume status", VOLUME_OMITTED);
     assertVolumesUnknown("Another transaction is in progress for dockerdir");
-    runner.respond(
-        "volume status",
-        new GlusterCommandRunner.Outcome.Exited(1, "Error : Request timed out\n", ""));
+    runner.respond("volume status", new CommandRunner.Exited(1, "Error : Request timed out\n", ""));
     assertVolumesUnknown("Request timed out");
   }
 
@@ -195,13 +192,13 @@ class GlusterStatusTest extends HealthyPoolFixture {
     assertVolumesUnknown("Volume does not exist");
   }
 
-  private void assertRetriesAfter(GlusterCommandRunner.Outcome firstOutcome) {
+  private void assertRetriesAfter(CommandRunner.Result firstOutcome) {
     healthy();
-    GlusterCommandRunner flakyRunner =
-        (timeout, args) -> {
+    CommandRunner flakyRunner =
+        (timeout, args, _) -> {
           boolean isFirst =
               args.contains("status") && runner.executedMatching("volume status").isEmpty();
-          GlusterCommandRunner.Outcome outcome = runner.run(timeout, args);
+          CommandRunner.Result outcome = runner.run(timeout, args);
           return isFirst ? firstOutcome : outcome;
         };
     GlusterCliAdapter adapter =
@@ -217,7 +214,7 @@ class GlusterStatusTest extends HealthyPoolFixture {
 
   @Test
   void retriesStatusWhenStartedVolumeIsOmitted() {
-    assertRetriesAfter(new GlusterCommandRunner.Outcome.Exited(0, VOLUME_OMITTED, ""));
+    assertRetriesAfter(new CommandRunner.Exited(0, VOLUME_OMITTED, ""));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 
@@ -31,8 +32,8 @@ class HealCounterTest {
       No gathered input for this brick
       """;
 
-  private static final GlusterCommandRunner.Outcome LOCK_CONFLICT =
-      new GlusterCommandRunner.Outcome.Exited(
+  private static final CommandRunner.Result LOCK_CONFLICT =
+      new CommandRunner.Exited(
           1,
           "",
           "Another transaction is in progress for data. Please try again after some time.\n");
@@ -50,13 +51,13 @@ class HealCounterTest {
   }
 
   /** A command that times out advances the clock by its timeout. */
-  private GlusterCommandRunner.Outcome run(Duration timeout, List<String> args) {
+  private CommandRunner.Result run(Duration timeout, List<String> args, String input) {
     if (args.contains("heal-count") && conflicts > 0) {
       conflicts--;
       return LOCK_CONFLICT;
     }
-    GlusterCommandRunner.Outcome outcome = runner.run(timeout, args);
-    if (outcome instanceof GlusterCommandRunner.Outcome.Aborted) {
+    CommandRunner.Result outcome = runner.run(timeout, args);
+    if (outcome instanceof CommandRunner.Aborted) {
       elapsed += timeout.toNanos();
     }
     return outcome;
@@ -65,7 +66,7 @@ class HealCounterTest {
   /** Lets the summary time out after five minutes and sets the index output. */
   private void timeOutSummary(String index) {
     runner
-        .respond(SUMMARY, new GlusterCommandRunner.Outcome.Aborted("timed out after 300 s"))
+        .respond(SUMMARY, new CommandRunner.Aborted("timed out after 300 s"))
         .respond(INDEX, index);
     assertInstanceOf(Fact.Unknown.class, counter.count(DATA));
   }
@@ -129,7 +130,7 @@ class HealCounterTest {
   void reportsUnknownWhenIndexQueryFails() {
     timeOutSummary(LARGE_BACKLOG);
     String error = "Self-heal daemon is not running. Check self-heal daemon log file.";
-    runner.respond(INDEX, new GlusterCommandRunner.Outcome.Exited(1, "", error));
+    runner.respond(INDEX, new CommandRunner.Exited(1, "", error));
     assertEquals(Fact.unknown(error), counter.count(DATA));
     assertEquals(Fact.unknown(error), counter.count(DATA));
     assertEquals(1, runner.executedMatching(INDEX).size());
@@ -146,7 +147,7 @@ class HealCounterTest {
   @Test
   void retriesSummaryHourlyWhileIndexIsUnknown() {
     timeOutSummary(LARGE_BACKLOG);
-    runner.respond(INDEX, new GlusterCommandRunner.Outcome.Exited(1, "", "no"));
+    runner.respond(INDEX, new CommandRunner.Exited(1, "", "no"));
     advance(59);
     assertEquals(Fact.unknown("no"), counter.count(DATA));
     assertSummaryRuns(1);
@@ -158,9 +159,7 @@ class HealCounterTest {
   /** An index query involves all members. */
   @Test
   void cachesIndexWhenSummaryFailsImmediately() {
-    runner
-        .respond(SUMMARY, new GlusterCommandRunner.Outcome.Exited(1, "", "no"))
-        .respond(INDEX, indexWith(0));
+    runner.respond(SUMMARY, new CommandRunner.Exited(1, "", "no")).respond(INDEX, indexWith(0));
     for (int attempt = 0; attempt < 4; attempt++) {
       assertEquals(Fact.unknown("no"), counter.count(DATA));
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
@@ -20,7 +21,7 @@ abstract class HealthyPoolFixture {
 
   /** Returns an adapter with the given cache and heal count settings. */
   static GlusterCliAdapter adapter(
-      GlusterCommandRunner runner,
+      CommandRunner runner,
       Duration cacheTtl,
       BooleanSupplier isBackgroundPoll,
       Duration healCountTimeout) {

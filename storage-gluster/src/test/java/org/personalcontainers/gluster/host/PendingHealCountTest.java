@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.Fact;
 
 /** Tests the count of files pending heal and how often it is queried. */
@@ -46,9 +47,8 @@ class PendingHealCountTest extends HealthyPoolFixture {
 
   @Test
   void reportsUnknownWhenQueryFails() {
-    GlusterCommandRunner.Outcome alone =
-        new GlusterCommandRunner.Outcome.Exited(
-            251, GlusterSamples.text("heal-summary-alone.xml"), "");
+    CommandRunner.Result alone =
+        new CommandRunner.Exited(251, GlusterSamples.text("heal-summary-alone.xml"), "");
     healthy().respond("volume heal", alone);
     Fact.Unknown<?> heals = assertInstanceOf(Fact.Unknown.class, volume().pendingHeals());
     assertTrue(heals.reason().contains("Not able to fetch volfile"), heals.reason());
@@ -126,7 +126,7 @@ class PendingHealCountTest extends HealthyPoolFixture {
   /** Listing the files is as slow as counting them and competes with healing. */
   @Test
   void skipsFileLookupWhenBacklogIsTooLarge() {
-    healthy().respond("info summary", new GlusterCommandRunner.Outcome.Aborted("timed out"));
+    healthy().respond("info summary", new CommandRunner.Aborted("timed out"));
     assertInstanceOf(Fact.Unknown.class, volume().pendingHeals());
     assertEquals(new DaemonResult.Done(), gluster.heal(DOCKERDIR));
     assertEquals(List.of(), runner.executedMatching("volume heal dockerdir info --nolog"));
@@ -137,10 +137,10 @@ class PendingHealCountTest extends HealthyPoolFixture {
    * it.
    */
   private GlusterCliAdapter blockingCountAdapter(
-      CompletableFuture<Boolean> started, CompletableFuture<GlusterCommandRunner.Outcome> end) {
-    GlusterCommandRunner slow =
-        (timeout, args) -> {
-          GlusterCommandRunner.Outcome outcome = runner.run(timeout, args);
+      CompletableFuture<Boolean> started, CompletableFuture<CommandRunner.Result> end) {
+    CommandRunner slow =
+        (timeout, args, _) -> {
+          CommandRunner.Result outcome = runner.run(timeout, args);
           return args.contains("summary") && started.complete(true) ? end.join() : outcome;
         };
     return adapter(slow, Duration.ZERO, () -> false, Duration.ZERO);
@@ -150,13 +150,13 @@ class PendingHealCountTest extends HealthyPoolFixture {
   void reportsVolumeWhileCountIsRunning() {
     healthy();
     CompletableFuture<Boolean> started = new CompletableFuture<>();
-    CompletableFuture<GlusterCommandRunner.Outcome> end = new CompletableFuture<>();
+    CompletableFuture<CommandRunner.Result> end = new CompletableFuture<>();
     GlusterCliAdapter adapter = blockingCountAdapter(started, end);
     assertInstanceOf(Fact.Unknown.class, volume(adapter).pendingHeals());
     assertInstanceOf(Fact.Unknown.class, volume(adapter).pendingHeals());
     assertTrue(started.completeOnTimeout(false, 30, TimeUnit.SECONDS).join());
     assertEquals(1, summaryQueries());
-    end.complete(new GlusterCommandRunner.Outcome.Aborted("the test is over"));
+    end.complete(new CommandRunner.Aborted("the test is over"));
   }
 
   /** Otherwise a busy node would alternate between a known and an unknown count forever. */
@@ -190,8 +190,8 @@ class PendingHealCountTest extends HealthyPoolFixture {
         new CompletableFuture<Boolean>().completeOnTimeout(true, 300, TimeUnit.MILLISECONDS);
     AtomicInteger active = new AtomicInteger();
     AtomicInteger maxActive = new AtomicInteger();
-    GlusterCommandRunner slow =
-        (timeout, args) -> {
+    CommandRunner slow =
+        (timeout, args, _) -> {
           if (args.contains("summary")) {
             maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
             end.join();

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
@@ -89,8 +90,7 @@ class PendingHealLookupTest {
   @Test
   void skipsLookupWhenMountFails() {
     pending(gfidEntry(GFID));
-    runner.respond(
-        "mount -t glusterfs", new GlusterCommandRunner.Outcome.Exited(1, "", "Mount failed."));
+    runner.respond("mount -t glusterfs", new CommandRunner.Exited(1, "", "Mount failed."));
 
     assertEquals(new DaemonResult.Done(), gluster.heal(new VolumeName("data")));
 
@@ -106,8 +106,8 @@ class PendingHealLookupTest {
         .respondWithSample("volume status", "volume-status.xml");
     List<GlusterCliAdapter> adapters = new ArrayList<>();
     List<Fact<?>> observed = new ArrayList<>();
-    GlusterCommandRunner watched =
-        (timeout, args) -> {
+    CommandRunner watched =
+        (timeout, args, _) -> {
           if (args.containsAll(List.of("heal", "data", "info"))) {
             observed.add(CompletableFuture.supplyAsync(adapters.getFirst()::volumes).join());
           }

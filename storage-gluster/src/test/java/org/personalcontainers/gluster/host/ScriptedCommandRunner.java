@@ -6,20 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.personalcontainers.core.process.CommandRunner;
 
 /** A fake runner that returns scripted output and records the commands. */
-final class ScriptedCommandRunner implements GlusterCommandRunner {
-  private final Map<String, Outcome> rules = new LinkedHashMap<>();
+final class ScriptedCommandRunner implements CommandRunner {
+  private final Map<String, Result> rules = new LinkedHashMap<>();
   private final List<String> executed = new CopyOnWriteArrayList<>();
 
   /** Adds a rule. The last rule that is a substring of the command line wins. */
-  ScriptedCommandRunner respond(String part, Outcome outcome) {
+  ScriptedCommandRunner respond(String part, Result outcome) {
     rules.put(part, outcome);
     return this;
   }
 
   ScriptedCommandRunner respond(String part, String out) {
-    return respond(part, new Outcome.Exited(0, out, ""));
+    return respond(part, new Exited(0, out, ""));
   }
 
   ScriptedCommandRunner respondWithSample(String part, String name) {
@@ -45,7 +46,7 @@ final class ScriptedCommandRunner implements GlusterCommandRunner {
           @Override
           public Optional<String> request(String line, String terminator, Duration timeout) {
             return run(timeout, List.of(String.join(" ", arguments), line))
-                    instanceof Outcome.Exited(int exit, String out, String err)
+                    instanceof Exited(int exit, String out, String err)
                 ? Optional.of(out).filter(output -> output.contains(terminator))
                 : Optional.empty();
           }
@@ -58,11 +59,11 @@ final class ScriptedCommandRunner implements GlusterCommandRunner {
   }
 
   @Override
-  public Outcome run(Duration timeout, List<String> arguments) {
+  public Result run(Duration timeout, List<String> arguments, String input) {
     String line = String.join(" ", arguments);
     executed.add(line);
-    Outcome outcome = new Outcome.Exited(127, "", "no scripted response for: " + line);
-    for (Map.Entry<String, Outcome> rule : rules.entrySet()) {
+    Result outcome = new Exited(127, "", "no scripted response for: " + line);
+    for (Map.Entry<String, Result> rule : rules.entrySet()) {
       if (line.contains(rule.getKey())) {
         outcome = rule.getValue();
       }

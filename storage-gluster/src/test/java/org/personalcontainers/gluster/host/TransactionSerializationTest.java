@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.process.CommandRunner;
 
 /** Commands and status queries are both Gluster transactions, so they must not overlap. */
 class TransactionSerializationTest extends HealthyPoolFixture {
@@ -54,7 +55,7 @@ class TransactionSerializationTest extends HealthyPoolFixture {
     assertEquals(List.of(1, 2), List.of(maxActive.get(), total.get()));
   }
 
-  private GlusterCommandRunner.Outcome run(Duration timeout, List<String> args) {
+  private CommandRunner.Result run(Duration timeout, List<String> args, String input) {
     if (args.contains("set") || args.contains("status")) {
       total.incrementAndGet();
       maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);

@@ -1,4 +1,4 @@
-package org.personalcontainers.gluster.host;
+package org.personalcontainers.core.process;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** A long-running local process. Its output is polled, so a read never blocks. */
-final class LocalProcessSession implements GlusterCommandRunner.Session {
+final class LocalProcessSession implements CommandRunner.Session {
   private static final int MAX_RESPONSE_LENGTH = 4 << 20;
   private static final Duration POLL_INTERVAL = Duration.ofNanos(500_000);
 

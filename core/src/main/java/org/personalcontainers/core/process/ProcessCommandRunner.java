@@ -1,12 +1,12 @@
-package org.personalcontainers.agent.host;
+package org.personalcontainers.core.process;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -15,14 +15,15 @@ import java.util.stream.Stream;
 
 /**
  * Runs commands as child processes. An optional prefix, such as docker exec, runs them on another
- * machine.
+ * machine. A command that times out is killed together with its descendants.
  */
 public final class ProcessCommandRunner implements CommandRunner {
-  private static final int MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
+  private static final int MAX_OUTPUT_BYTES = 4 << 20;
+  private static final int MAX_QUOTED_LENGTH = 200;
 
   /**
-   * How long to wait for output after the process exits. It is available immediately, unless a
-   * child process holds the pipe open.
+   * How long to wait for output after the process exits. A child process can hold the pipe open,
+   * and on a busy node the readers can stall for seconds.
    */
   private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -40,13 +41,29 @@ public final class ProcessCommandRunner implements CommandRunner {
 
   @Override
   public Result run(Duration timeout, List<String> argv, String input) {
-    List<String> fullCommand = new ArrayList<>(prefix);
-    fullCommand.addAll(argv);
     try {
-      return await(new ProcessBuilder(fullCommand).start(), timeout, argv, input);
+      return await(builder(argv).start(), timeout, argv, input);
     } catch (IOException e) {
-      return new Failed("cannot run " + quote(argv) + ": " + e.getMessage());
+      return new NotStarted("cannot run " + quote(argv) + ": " + e.getMessage());
     }
+  }
+
+  @Override
+  public Optional<Session> openSession(List<String> argv) {
+    try {
+      return Optional.of(
+          new LocalProcessSession(
+              builder(argv).redirectError(ProcessBuilder.Redirect.DISCARD).start()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private ProcessBuilder builder(List<String> argv) {
+    ProcessBuilder builder =
+        new ProcessBuilder(Stream.concat(prefix.stream(), argv.stream()).toList());
+    builder.environment().put("LC_ALL", "C");
+    return builder;
   }
 
   private Result await(Process process, Duration timeout, List<String> argv, String input) {
@@ -58,7 +75,7 @@ public final class ProcessCommandRunner implements CommandRunner {
           ? collectOutput(process, stdout, stderr)
           : kill(process, quote(argv) + " timed out after " + timeout.toMillis() + " ms");
     } catch (ExecutionException | TimeoutException e) {
-      return new Failed(quote(argv) + " exited, but its output could not be read completely");
+      return new Aborted(quote(argv) + " exited, but its output could not be read completely");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return kill(process, quote(argv) + " was interrupted");
@@ -68,12 +85,14 @@ public final class ProcessCommandRunner implements CommandRunner {
   /**
    * Does not wait, because a process that hangs in the kernel survives the kill. Uses process
    * handles, because killing through Process also closes stdin, which blocks while a write is in
-   * progress.
+   * progress. The parent is killed first, because a shell would start its next command when its
+   * child dies.
    */
   private static Result kill(Process process, String reason) {
-    Stream.concat(Stream.of(process.toHandle()), process.descendants())
-        .forEach(ProcessHandle::destroyForcibly);
-    return new Failed(reason);
+    List<ProcessHandle> descendants = process.descendants().toList();
+    process.toHandle().destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    return new Aborted(reason);
   }
 
   private static void writeStdin(Process process, String input) {
@@ -112,6 +131,9 @@ public final class ProcessCommandRunner implements CommandRunner {
   }
 
   private static String quote(List<String> argv) {
-    return "\"" + String.join(" ", argv) + "\"";
+    String line = String.join(" ", argv);
+    return "\""
+        + (line.length() <= MAX_QUOTED_LENGTH ? line : line.substring(0, MAX_QUOTED_LENGTH) + "...")
+        + "\"";
   }
 }

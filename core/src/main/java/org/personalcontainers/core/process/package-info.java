@@ -1,0 +1,2 @@
+/** Runs child processes with a timeout and bounded output. */
+package org.personalcontainers.core.process;
