@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 

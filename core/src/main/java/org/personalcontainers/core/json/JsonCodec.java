@@ -1,6 +1,7 @@
 package org.personalcontainers.core.json;
 
 import java.nio.charset.StandardCharsets;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * Encodes and decodes one type as JSON, with strict parsing and size limits. Supports public,

@@ -140,9 +140,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     return change(
         apiRequest,
         "label " + apiRequest.path(ApiParameters.NODE),
-        node ->
-            new NodeSpec(
-                node.name(), node.address(), applyLabels(node, labels), node.availability()));
+        node -> node.withLabels(applyLabels(node, labels)));
   }
 
   private static SortedMap<LabelName, String> applyLabels(NodeSpec node, NodeLabelChange labels) {
@@ -170,7 +168,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     return change(
         apiRequest,
         action + " " + apiRequest.path(ApiParameters.NODE),
-        node -> new NodeSpec(node.name(), node.address(), node.labels(), desired));
+        node -> node.withAvailability(desired));
   }
 
   /** Adds the warnings to the plan, which the user reads before confirming. */

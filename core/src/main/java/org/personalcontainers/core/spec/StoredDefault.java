@@ -1,4 +1,4 @@
-package org.personalcontainers.core.json;
+package org.personalcontainers.core.spec;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * The value of a record component in stored state that was written before the component existed.
- * Only {@link JsonCodec#stored} uses it; in a network message, the field is still required.
+ * Only {@code JsonCodec.stored} uses it; in a network message, the field is still required.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
