@@ -5,6 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.manager.server.Manager;
 import org.personalcontainers.manager.server.ManagerPaths;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 
 /**
  * The entry point of the manager, which systemd starts on manager nodes. It needs neither Docker
@@ -20,6 +21,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
+    RefusalLog.PROCESS.logTo(Main::log);
     try {
       Manager manager = Manager.start(ManagerPaths.defaults(), Main::log, Main::halt);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> close(manager)));

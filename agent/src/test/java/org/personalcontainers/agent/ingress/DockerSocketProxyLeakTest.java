@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.URLEncoder;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -144,7 +146,13 @@ class DockerSocketProxyLeakTest {
       while (bytes.hasRemaining()) {
         channel.write(bytes);
       }
-      return new String(Channels.newInputStream(channel).readAllBytes(), UTF_8);
+      ByteArrayOutputStream response = new ByteArrayOutputStream();
+      try {
+        Channels.newInputStream(channel).transferTo(response);
+      } catch (SocketException e) {
+        // The server responds to an oversized request without reading the rest, and then resets.
+      }
+      return response.toString(UTF_8);
     }
   }
 

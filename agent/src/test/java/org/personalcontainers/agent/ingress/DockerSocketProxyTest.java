@@ -187,9 +187,9 @@ class DockerSocketProxyTest {
     "POST, /v1.44/swarm/leave, 403",
     "PUT, /services, 403",
     "DELETE, /v1.44/services/s1blogweb0123456789abcdef, 403",
-    "PATCH, /services, 501",
-    "OPTIONS, /services, 501",
-    "CONNECT, /services, 501"
+    "PATCH, /services, 405",
+    "OPTIONS, /services, 405",
+    "CONNECT, /services, 400"
   })
   void rejectsAllOtherRequests(String method, String path, int status) throws IOException {
     ClientResponse response = traefik.call(method, path, new byte[0], TIMEOUT);

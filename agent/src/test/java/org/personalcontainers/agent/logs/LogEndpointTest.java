@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -185,7 +186,8 @@ class LogEndpointTest {
     ServerResponse response = get("services=web");
     assertEquals(503, response.status());
     assertEquals(
-        "This node is not a swarm manager.", new String(response.body(), StandardCharsets.UTF_8));
+        "This node is not a swarm manager.",
+        JsonCodec.of(ApiError.class).read(response.body()).message());
   }
 
   @ParameterizedTest

@@ -23,7 +23,9 @@ import org.personalcontainers.agent.jobs.JobScheduler;
 import org.personalcontainers.agent.jobs.LockingJobScheduler;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.agent.jobs.PauseDetector;
+import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
@@ -199,6 +201,9 @@ class AgentRouterTest {
         send(ROOT, "POST", "/v1/steps", body.getBytes(StandardCharsets.UTF_8));
     assertEquals(400, response.status());
     assertTrue(
-        new String(response.body(), StandardCharsets.UTF_8).startsWith("invalid step request"));
+        JsonCodec.of(ApiError.class)
+            .read(response.body())
+            .message()
+            .startsWith("invalid step request"));
   }
 }

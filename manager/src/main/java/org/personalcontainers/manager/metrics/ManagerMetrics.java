@@ -89,12 +89,7 @@ public final class ManagerMetrics implements RequestHandler {
           "Number of plans that violated an invariant; the affected steps were skipped",
           counters,
           ReconcileCounters::invalidPlans);
-      for (RefusalLog.Reason reason : RefusalLog.Reason.values()) {
-        FunctionCounter.builder(PREFIX + "refusals", RefusalLog.PROCESS, log -> log.count(reason))
-            .tag("reason", reason.label())
-            .description("Number of refused connections and requests, by reason")
-            .register(meters);
-      }
+      registerRefusals();
       FunctionTimer.builder(
               PREFIX + "plans",
               counters,
@@ -138,6 +133,15 @@ public final class ManagerMetrics implements RequestHandler {
           cluster,
           ManagerMetrics::unreachable);
       gauge("heap_bytes", "JVM heap memory in use", Runtime.getRuntime(), ManagerMetrics::heap);
+    }
+
+    private void registerRefusals() {
+      for (RefusalLog.Reason reason : RefusalLog.Reason.values()) {
+        FunctionCounter.builder(PREFIX + "refusals", RefusalLog.PROCESS, log -> log.count(reason))
+            .tag("reason", reason.label())
+            .description("Number of refused connections and requests, by reason")
+            .register(meters);
+      }
     }
 
     /** Volumes and certificates change, so their rows are registered on each scrape. */

@@ -33,7 +33,6 @@ import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.metrics.ManagerMetrics;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
-import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -79,7 +78,6 @@ public final class Manager implements AutoCloseable {
    */
   public static Manager start(
       ManagerPaths paths, Consumer<String> log, FatalErrorHandler fatalHandler) throws IOException {
-    RefusalLog.PROCESS.logTo(log);
     InstantSource clock = InstantSource.system();
     SecureRandom random = new SecureRandom();
     ManagerIdentity self =
