@@ -299,10 +299,12 @@ final class JettyHandler extends Handler.Abstract {
 
   private static void reject(
       Request request, Response response, Callback callback, ErrorCode code, String message) {
-    boolean overloaded = code == ErrorCode.UNAVAILABLE;
-    connection(request)
-        .logRefusal(
-            overloaded ? RefusalLog.Reason.OVERLOADED : RefusalLog.Reason.INVALID_REQUEST, message);
+    if (code == ErrorCode.UNAVAILABLE) {
+      connection(request).logRefusal(RefusalLog.Reason.OVERLOADED, message);
+    } else if (code != ErrorCode.METHOD_NOT_ALLOWED) {
+      // An unsupported method is routine: Traefik's Docker client tries HEAD before GET.
+      connection(request).logRefusal(RefusalLog.Reason.INVALID_REQUEST, message);
+    }
     respondAndClose(request, response, callback, code, message);
   }
 
