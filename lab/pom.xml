@@ -69,6 +69,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -97,6 +102,12 @@
         <configuration>
           <!-- The power cut makes system calls through java.lang.foreign. -->
           <argLine>-XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- Testcontainers would prefer this variable to the lab's engine. -->
+          <excludedEnvironmentVariables>DOCKER_HOST</excludedEnvironmentVariables>
+          <environmentVariables>
+            <!-- The lab has no image for Ryuk. It removes the containers of a crashed test run itself. -->
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+          </environmentVariables>
           <systemPropertyVariables>
             <sim.seeds>${sim.seeds}</sim.seeds>
           </systemPropertyVariables>

@@ -106,7 +106,7 @@ final class LabDockerEngine {
         "--ip-forward=false");
   }
 
-  private Path socket() {
+  Path socket() {
     return home.engine().resolve("docker.sock");
   }
 

@@ -62,7 +62,7 @@ record LabRegistry(LabHome home, LabDockerEngine engine, DiskPool pool, Progress
             .lines()
             .toList();
     if (!containers.isEmpty()) {
-      List<String> arguments = new ArrayList<>(List.of("rm", "-f"));
+      List<String> arguments = new ArrayList<>(List.of("rm", "--force", "--volumes"));
       arguments.addAll(containers);
       engine.docker(arguments).runChecked();
     }

@@ -43,10 +43,7 @@ public final class RealLab implements AutoCloseable {
     HostPrerequisites.ensure(progress);
     Path baseImage;
     try (LabLock _ = LabLock.home(home, progress)) {
-      LabRegistry labs = new LabRegistry(home, engine, pool, progress);
-      labs.open();
-      labs.removeOrphans();
-      labs.assignSubnet(directory);
+      register();
       image.ensureBuilt(progress);
       baseImage = image.withPackages(BuiltPackages.fromCheckout(), progress);
       network().create();
@@ -58,6 +55,22 @@ public final class RealLab implements AutoCloseable {
     }
     Parallel.forEach(stopped, node -> createMissingDisks(node, baseImage));
     bootAll(stopped, BrickDiskState.ATTACHED);
+  }
+
+  /** Creates only the lab's network, for containers that need no node. */
+  void upWithoutNodes() {
+    HostPrerequisites.ensure(progress);
+    try (LabLock _ = LabLock.home(home, progress)) {
+      register();
+      network().create();
+    }
+  }
+
+  private void register() {
+    LabRegistry labs = new LabRegistry(home, engine, pool, progress);
+    labs.open();
+    labs.removeOrphans();
+    labs.assignSubnet(directory);
   }
 
   /**

@@ -1,48 +1,46 @@
 package org.personalcontainers.lab.cluster;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
-import org.personalcontainers.lab.real.CommandResult;
-import org.personalcontainers.lab.real.LabHome;
+import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
+import org.personalcontainers.lab.real.ServiceContainers;
+import org.testcontainers.containers.Container.ExecResult;
+import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.images.builder.Transferable;
 
 /**
- * A real Knot DNS server on one node. It is authoritative for the zone and accepts updates signed
- * with a TSIG key.
+ * A real Knot DNS server in a container. It is authoritative for the zone and accepts updates
+ * signed with a TSIG key.
  */
-public record KnotServer(RealNode host) {
+public record KnotServer(ServiceContainers.Service container) {
   public static final String ZONE = "lab.test";
   public static final String KEY = "acme";
   public static final String SECRET = "c2lnbmVkIGJ5IHRoZSBrZXkgb2YgdGhlIGxhYiBhbG9uZQ==";
 
-  private static final String IMAGE = "cznic/knot";
-  private static final String VERSION = ":3.4.6";
   private static final int TTL_SECONDS = 1;
   private static final Pattern TXT_RECORD = Pattern.compile(" TXT \"([^\"]*)\"");
 
   /** Starts a server that resolves every name in the zone to the given address. */
-  public static KnotServer start(RealNode host, String defaultAddress) {
-    ImageStore store = ImageStore.of(LabHome.fromEnvironment(), System.out::println);
-    host.load(store.archive(IMAGE));
-    write(host, "knot.conf", settings());
-    write(host, "zone", records(host, defaultAddress));
-    host.shell(
-        "docker run -d --network host --name knot -v /root/knot:/config "
-            + IMAGE
-            + VERSION
-            + " /sbin/knotd -c /config/knot.conf");
-    KnotServer server = new KnotServer(host);
-    Await.until(
-        Duration.ofMinutes(1),
-        "the name server to start",
-        () -> server.knotc("zone-status", ZONE).ok());
-    return server;
+  public static KnotServer start(RealLab lab, String defaultAddress) {
+    ServiceContainers.Service knot = ServiceContainers.create(lab, "cznic/knot");
+    knot.withCopyToContainer(Transferable.of(settings()), "/config/knot.conf")
+        .withCopyToContainer(
+            Transferable.of(records(knot.address(), defaultAddress)), "/config/zone")
+        .withCommand("/sbin/knotd", "-c", "/config/knot.conf")
+        .waitingFor(Wait.forLogMessage(".*server started.*", 1))
+        .start();
+    return new KnotServer(knot);
+  }
+
+  public String address() {
+    return container.address();
   }
 
   private static String settings() {
@@ -73,7 +71,7 @@ public record KnotServer(RealNode host) {
         .formatted(KEY, SECRET, KEY, ZONE);
   }
 
-  private static String records(RealNode host, String defaultAddress) {
+  private static String records(String address, String defaultAddress) {
     return """
     $TTL %d
     @ SOA ns hostmaster 1 3600 600 86400 1
@@ -81,31 +79,29 @@ public record KnotServer(RealNode host) {
     ns A %s
     * A %s
     """
-        .formatted(TTL_SECONDS, host.address(), defaultAddress);
+        .formatted(TTL_SECONDS, address, defaultAddress);
   }
 
-  private static void write(RealNode host, String file, String text) {
-    host.shell("mkdir -p /root/knot && cat > /root/knot/" + file + " <<'END'\n" + text + "END");
-  }
-
-  private CommandResult knotc(String... arguments) {
-    List<String> command =
-        new ArrayList<>(
-            List.of("docker", "exec", "knot", "/sbin/knotc", "-s", "/rundir/knot.sock"));
+  private ExecResult knotc(String... arguments) {
+    List<String> command = new ArrayList<>(List.of("/sbin/knotc", "-s", "/rundir/knot.sock"));
     command.addAll(List.of(arguments));
-    return host.run(command.toArray(String[]::new));
+    try {
+      return container.execInContainer(command.toArray(String[]::new));
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private void knotcChecked(String... arguments) {
-    CommandResult output = knotc(arguments);
-    if (!output.ok()) {
-      throw new AssertionError(output.toString());
+    ExecResult result = knotc(arguments);
+    if (result.getExitCode() != 0) {
+      throw new AssertionError(result.toString());
     }
   }
 
   /** Makes the node use this server as its resolver. */
   public void useAsResolverOn(RealNode node) {
-    node.shell("echo nameserver " + host.address() + " > /etc/resolv.conf");
+    node.shell("echo nameserver " + address() + " > /etc/resolv.conf");
   }
 
   /** Adds a name that has no address record. */
@@ -118,7 +114,7 @@ public record KnotServer(RealNode host) {
   /** Returns the TXT records of a name. */
   public Set<String> txtRecords(String name) {
     return TXT_RECORD
-        .matcher(knotc("zone-read", ZONE, name + ".", "TXT").out())
+        .matcher(knotc("zone-read", ZONE, name + ".", "TXT").getStdout())
         .results()
         .map(match -> match.group(1))
         .collect(Collectors.toSet());
@@ -134,10 +130,14 @@ public record KnotServer(RealNode host) {
 
   /** Stops the server, so that no name resolves. */
   public void stop() {
-    host.shell("docker stop -t 1 knot");
+    container.stopProcess();
   }
 
   public void restart() {
-    host.shell("docker start knot");
+    container.startProcess();
+    Await.until(
+        Duration.ofMinutes(1),
+        "the name server to start",
+        () -> knotc("zone-status", ZONE).getExitCode() == 0);
   }
 }

@@ -1,19 +1,26 @@
 package org.personalcontainers.lab.cluster;
 
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.personalcontainers.lab.image.ImageStore;
+import java.util.List;
+import java.util.Map;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
-import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
+import org.personalcontainers.lab.real.ServiceContainers;
+import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.images.builder.Transferable;
 
-/** A real Pebble ACME server on one node. */
-record PebbleServer(RealNode host) {
+/**
+ * A real Pebble ACME server in a container. Its host name is {@code pebble}, as in its certificate.
+ */
+final class PebbleServer {
+  static final String DIRECTORY = "https://pebble:14000/dir";
+
   private static final String IMAGE = "ghcr.io/letsencrypt/pebble";
   private static final String DNS_IMAGE = "ghcr.io/letsencrypt/pebble-challtestsrv";
-  private static final String VERSION = ":2.6.0";
+  private static final String SETTINGS_FILE = "/pebble.json";
 
   private static final String SETTINGS =
       """
@@ -24,60 +31,71 @@ record PebbleServer(RealNode host) {
        "externalAccountBindingRequired": false, "retryAfter": {"authz": 1, "order": 1}}}
       """;
 
+  private final ServiceContainers.Service container;
+  private final String dnsAddress;
+
+  /** The nodes that get the root certificate in /root/root.pem. */
+  private final List<RealNode> clients;
+
+  /** Disables authorization reuse, because Pebble otherwise decides it at random. */
+  private PebbleServer(RealLab lab, String dnsAddress, List<RealNode> clients) {
+    this.dnsAddress = dnsAddress;
+    this.clients = clients;
+    container = ServiceContainers.create(lab, IMAGE);
+    container
+        .withEnv(Map.of("PEBBLE_VA_NOSLEEP", "1", "PEBBLE_AUTHZREUSE", "0"))
+        .withCopyToContainer(Transferable.of(SETTINGS), SETTINGS_FILE)
+        .withCommand("-config", SETTINGS_FILE, "-dnsserver", dnsAddress + ":53")
+        .waitingFor(Wait.forLogMessage(".*ACME directory available.*", 1))
+        .start();
+    lab.nodes().forEach(node -> node.shell("echo " + address() + " pebble >> /etc/hosts"));
+    awaitRoot();
+  }
+
   /**
-   * Starts Pebble with a DNS server that resolves every name to one node. All nodes use that DNS
+   * Starts Pebble with a DNS server that resolves every name to the target. All nodes use that DNS
    * server.
    */
-  static PebbleServer start(RealLab lab, RealNode host, RealNode target) {
-    host.load(image(DNS_IMAGE));
-    host.shell(
-        "docker run -d --network host --name names "
-            + DNS_IMAGE
-            + VERSION
-            + " -dns01 :53 -defaultIPv4 "
-            + target.address()
-            + " -defaultIPv6 '' -http01 '' -https01 '' -tlsalpn01 ''");
+  static PebbleServer start(RealLab lab, RealNode client, RealNode target) {
+    ServiceContainers.Service dns = ServiceContainers.create(lab, DNS_IMAGE);
+    dns.withCommand(
+            "-dns01=:53",
+            "-defaultIPv4=" + target.address(),
+            "-defaultIPv6=",
+            "-http01=",
+            "-https01=",
+            "-tlsalpn01=")
+        .waitingFor(Wait.forLogMessage(".*Starting management server.*", 1))
+        .start();
     lab.nodes()
-        .forEach(node -> node.shell("echo nameserver " + host.address() + " > /etc/resolv.conf"));
-    return startWithDns(lab, host, host.address() + ":53");
+        .forEach(node -> node.shell("echo nameserver " + dns.address() + " > /etc/resolv.conf"));
+    return new PebbleServer(lab, dns.address(), List.of(client));
   }
 
-  /**
-   * Starts Pebble under the host name in its certificate. Authorization reuse is disabled, because
-   * Pebble otherwise decides it at random.
-   *
-   * @param dnsServer the DNS server that Pebble uses
-   */
-  static PebbleServer startWithDns(RealLab lab, RealNode host, String dnsServer) {
-    host.load(image(IMAGE));
-    host.shell("cat > /root/pebble.json <<'END'\n" + SETTINGS + "END");
-    host.shell(
-        "docker run -d --network host --name pebble -e PEBBLE_VA_NOSLEEP=1 -e PEBBLE_AUTHZREUSE=0"
-            + " -v /root/pebble.json:/pebble.json:ro "
-            + IMAGE
-            + VERSION
-            + " -config /pebble.json -dnsserver "
-            + dnsServer);
-    host.shell("docker cp pebble:/test/certs/pebble.minica.pem /root/ca.pem");
-    lab.nodes().forEach(node -> node.shell("echo " + host.address() + " pebble >> /etc/hosts"));
-    PebbleServer pebble = new PebbleServer(host);
-    pebble.awaitRoot();
-    return pebble;
+  /** Starts Pebble with an existing DNS server. */
+  static PebbleServer startWithDns(RealLab lab, KnotServer dns, RealNode... clients) {
+    return new PebbleServer(lab, dns.address(), List.of(clients));
   }
 
-  private static Path image(String name) {
-    return ImageStore.of(LabHome.fromEnvironment(), System.out::println).archive(name);
+  String address() {
+    return container.address();
+  }
+
+  /** Returns the CA of Pebble's own HTTPS certificate, in PEM. */
+  String ca() {
+    return container.copyFileFromContainer(
+        "/test/certs/pebble.minica.pem",
+        pem -> new String(pem.readAllBytes(), StandardCharsets.US_ASCII));
   }
 
   private void awaitRoot() {
-    Await.until(
-        Duration.ofMinutes(1),
-        "Pebble to start",
-        () -> host.run("curl", "-skf", "-o", "/root/root.pem", rootCertificateUrl()).ok());
-  }
-
-  private static String rootCertificateUrl() {
-    return "https://localhost:15000/roots/0";
+    String url = "https://" + address() + ":15000/roots/0";
+    for (RealNode client : clients) {
+      Await.until(
+          Duration.ofMinutes(1),
+          "Pebble to start",
+          () -> client.run("curl", "-skf", "-m", "5", "-o", "/root/root.pem", url).ok());
+    }
   }
 
   /** Returns the ingress section of a cluster.yml that uses this server. */
@@ -87,20 +105,20 @@ record PebbleServer(RealNode host) {
 
   /** Returns the settings below {@code ingress:} that select this server. */
   String ingressSettings() {
-    return "  email: me@lab.test\n  acme: https://pebble:14000/dir\n  ca: |\n"
-        + host.shell("sed 's/^/    /' /root/ca.pem")
-        + "\n";
+    return "  email: me@lab.test\n  acme: " + DIRECTORY + "\n  ca: |\n" + ca().strip().indent(4);
   }
 
-  /** Resolves every name to the given address. */
+  /** Resolves every name to the given address. Does not work with Knot. */
   void resolveAllTo(String address) {
     CommandResult output =
-        host.run(
-            "curl",
-            "-sf",
-            "-d",
-            "{\"ip\":\"" + address + "\"}",
-            "http://127.0.0.1:8055/set-default-ipv4");
+        clients
+            .getFirst()
+            .run(
+                "curl",
+                "-sf",
+                "-d",
+                "{\"ip\":\"" + address + "\"}",
+                "http://" + dnsAddress + ":8055/set-default-ipv4");
     if (!output.ok()) {
       throw new AssertionError(output.toString());
     }
@@ -111,21 +129,20 @@ record PebbleServer(RealNode host) {
    * accounts.
    */
   void setValidity(Duration validity) {
-    host.shell(
-        "sed -i 's/\"pebble\": {/&\"certificateValidityPeriod\": "
-            + validity.toSeconds()
-            + ", /' /root/pebble.json");
+    String setting = "\"certificateValidityPeriod\": " + validity.toSeconds() + ", ";
+    container.copyFileToContainer(
+        Transferable.of(SETTINGS.replace("\"httpPort\"", setting + "\"httpPort\"")), SETTINGS_FILE);
     stop();
     restart();
   }
 
   void stop() {
-    host.shell("docker stop -t 1 pebble");
+    container.stopProcess();
   }
 
   /** Starts the stopped server again. */
   void restart() {
-    host.shell("docker start pebble");
+    container.startProcess();
     awaitRoot();
   }
 }

@@ -57,15 +57,15 @@ class WildcardsOnNodesTest {
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.bootstrap();
-    dns = KnotServer.start(pi1, lab.node("pi2").address());
+    dns = KnotServer.start(lab, lab.node("pi2").address());
     realLab.nodes().forEach(dns::useAsResolverOn);
-    pebble = PebbleServer.startWithDns(lab, pi1, pi1.address() + ":53");
+    pebble = PebbleServer.startWithDns(lab, dns, pi1);
     pi1.shell(
         "{ pcctl cluster show --output yaml | sed '/^ingress:/,$d'; cat; } > /root/cluster.yml"
             + " <<'END'\n"
             + pebble.ingressSection()
             + "  zones:\n    lab.test: {provider: rfc2136, server: "
-            + pi1.address()
+            + dns.address()
             + ", key: acme, secret: dns_key}\n"
             + "  wildcards: [lab.test]\nstacks:\n  core: {}\nEND");
     runChecked("pcctl", "cluster", "apply", "--file", "/root/cluster.yml", "--yes");
@@ -227,7 +227,7 @@ class WildcardsOnNodesTest {
     String before = fingerprint(pi1, LabIngress.DOMAIN);
     dns.stop();
     runChecked("pcctl", "cert", "renew", WILDCARD);
-    awaitRow(WILDCARD, "Failed", pi1.address());
+    awaitRow(WILDCARD, "Failed", dns.address());
     assertTrue(
         run("pcctl", "cluster", "status").contains("cannot get a certificate for *.lab.test"));
     assertEquals(before, fingerprint(pi1, LabIngress.DOMAIN));

@@ -22,7 +22,7 @@ import org.personalcontainers.lab.real.RealNodes;
 
 /** Runs the zone contract against a real name server, using RFC 2136. */
 @Tag("smoke")
-@RealNodes(1)
+@RealNodes(0)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealZoneContractTest extends ZoneContract {
   private static final String OTHER_KEY = "YW5vdGhlciBrZXksIG9mIHNvbWVib2R5IGVsc2UgPSA=";
@@ -32,14 +32,14 @@ class RealZoneContractTest extends ZoneContract {
 
   @BeforeAll
   void start(RealLab lab) {
-    server = KnotServer.start(lab.nodes().getFirst(), lab.nodes().getFirst().address());
+    server = KnotServer.start(lab, "192.0.2.1");
   }
 
   private WritableZone zone(DomainName zone, int port, String key, String secret)
       throws IOException {
     return new Rfc2136Zone(
         zone,
-        new InetSocketAddress(server.host().address(), port),
+        new InetSocketAddress(server.address(), port),
         "hmac-sha256",
         key,
         new DnsCredential(secret));
@@ -67,7 +67,7 @@ class RealZoneContractTest extends ZoneContract {
 
   @Override
   String expectedErrorText() {
-    return server.host().address();
+    return server.address();
   }
 
   /** Retries, because the first request can time out with a different message. */

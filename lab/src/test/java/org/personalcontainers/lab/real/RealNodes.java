@@ -17,7 +17,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("e2e")
 @ExtendWith(RealNodesExtension.class)
 public @interface RealNodes {
-  /** The number of nodes, named pi1, pi2 and so on. */
+  /**
+   * The number of nodes, named pi1, pi2 and so on. Use 0 if the test needs only {@link
+   * ServiceContainers}.
+   */
   int value() default 3;
 
   /** The names of additional machines on the same network, without the project's packages. */

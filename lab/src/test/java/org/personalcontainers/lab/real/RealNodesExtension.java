@@ -21,7 +21,11 @@ final class RealNodesExtension implements BeforeAllCallback, ParameterResolver {
     RealLab lab = RealLab.of(LabHome.fromEnvironment(), uniqueName(), System.out::println);
     lab.bindToCurrentProcess();
     context.getStore(NAMESPACE).put(RealLab.class, lab);
-    lab.up(settings.value(), Arrays.stream(settings.plainHosts()).map(NodeName::new).toList());
+    if (settings.value() == 0 && settings.plainHosts().length == 0) {
+      lab.upWithoutNodes();
+    } else {
+      lab.up(settings.value(), Arrays.stream(settings.plainHosts()).map(NodeName::new).toList());
+    }
   }
 
   @Override
