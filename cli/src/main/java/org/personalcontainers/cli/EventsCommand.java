@@ -1,20 +1,26 @@
 package org.personalcontainers.cli;
 
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
-import org.personalcontainers.cli.change.LongPoller;
-import org.personalcontainers.cli.change.ProgressDisplay;
+import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.cli.command.CliMessageFormatter;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventList;
@@ -26,6 +32,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl events}. */
 final class EventsCommand implements ApiGetCommand<EventList> {
   private static final String FOLLOW = "--follow";
+  private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
+  private static final List<String> HEADINGS =
+      List.of("ID", "TIME", "SEVERITY", "TYPE", "SUBJECT", "ACTOR", "MESSAGE");
 
   @Override
   public String name() {
@@ -41,29 +50,78 @@ final class EventsCommand implements ApiGetCommand<EventList> {
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
             this,
-            "pcctl events [--follow] [--output FORMAT]",
+            "pcctl events [--follow] [--type TYPE] [--severity LEVEL] [--subject KIND[/NAME]]"
+                + " [--after ID] [--limit N] [--output FORMAT]",
             List.of(
-                "Each manager keeps the last 1000 events in memory, including those from other"
-                    + " managers."),
-            List.of("pcctl events", "pcctl events --follow"))
-        .addOption(CliOptions.flag("Follow new events", FOLLOW));
+                "The cluster stores about the last 1000 events. An event is shown as pending until"
+                    + " it is stored, which needs a leader."),
+            List.of(
+                "pcctl events --limit 20",
+                "pcctl events --severity warning --subject node/pi2",
+                "pcctl events --follow"))
+        .addOption(CliOptions.flag("Follow new events", FOLLOW))
+        .addOption(CliOptions.value("TYPE", "Show only one type, such as stack-deployed", "--type"))
+        .addOption(
+            CliOptions.value(
+                "LEVEL", "Lowest severity to show: info, warning or error", "--severity"))
+        .addOption(
+            CliOptions.value(
+                "KIND[/NAME]", "Show only one subject, such as stack or stack/blog", "--subject"))
+        .addOption(CliOptions.value("ID", "Show only the events after this one", "--after"))
+        .addOption(
+            CliOptions.value(
+                "N", "Show the last N events, or the first N with --after", "--limit"));
   }
 
   @Override
   public ApiCall<NoBody, EventList> request(ParseResult args) {
-    return ApiEndpoints.LIST_EVENTS.call();
+    return withOptions(ApiEndpoints.LIST_EVENTS, args);
+  }
+
+  /** Each option has the name of the query parameter that it sets. */
+  private static <R> ApiCall<NoBody, R> withOptions(
+      ApiEndpoint<NoBody, R> endpoint, ParseResult args) {
+    ApiCall<NoBody, R> call = endpoint.call();
+    for (ApiParameter<?> parameter : endpoint.parameters()) {
+      call = withOption(call, parameter, args);
+    }
+    return call;
+  }
+
+  private static <R, T> ApiCall<NoBody, R> withOption(
+      ApiCall<NoBody, R> call, ApiParameter<T> parameter, ParseResult args) {
+    String option = "--" + parameter.name();
+    try {
+      return args.hasMatchedOption(option)
+          ? call.with(parameter, parameter.parse(args.matchedOptionValue(option, "")))
+          : call;
+    } catch (IllegalArgumentException e) {
+      throw CliException.invalidInput("invalid value for " + option + ": " + e.getMessage());
+    }
   }
 
   @Override
   public List<TextTable> tables(EventList response) {
-    return List.of(new TextTable(response.all().stream().map(EventsCommand::row).toList()));
+    List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
+    response.all().forEach(event -> rows.add(row(event)));
+    return List.of(new TextTable(rows));
   }
 
   private static List<String> row(ClusterEvent event) {
     return List.of(
+        event.id() == 0 ? "pending" : String.valueOf(event.id()),
         event.time().truncatedTo(ChronoUnit.SECONDS).toString(),
+        event.severity().name().toLowerCase(Locale.ROOT),
+        event.type().code(),
         event.subject().toString(),
+        event.actor().map(actor -> actor.user() + "@" + actor.origin()).orElse("-"),
         event.message());
+  }
+
+  /** The columns have fixed widths, because the later rows are not known yet. */
+  private static TextTable followedRow(List<String> cells) {
+    String line = "%-5s  %-20s  %-8s  %-18s  %-14s  %-12s  %s".formatted(cells.toArray());
+    return new TextTable(List.of(List.of(line)));
   }
 
   @Override
@@ -72,29 +130,61 @@ final class EventsCommand implements ApiGetCommand<EventList> {
       return ApiGetCommand.super.run(args, console);
     }
     OutputFormat format = OutputFormat.of(args);
+    ApiCall<NoBody, EventList> request = request(args);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      return follow(client, format, console);
-    }
-  }
-
-  /**
-   * Prints events until standard output is closed or no manager has been reachable for a long time.
-   */
-  private ExitCode follow(ApiClient client, OutputFormat format, CliConsole console) {
-    JsonCodec<EventList> codec = JsonCodec.of(EventList.class);
-    long last = 0;
-    while (!console.out().checkError()) {
-      ApiCall<NoBody, EventList> request =
-          ApiEndpoints.LIST_EVENTS
-              .with(ApiParameters.AFTER_EVENT, last)
-              .with(ApiParameters.WAIT, 20L);
-      ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.JSON);
-      EventList events = new LongPoller<>(client, request, progress, "").next(request);
-      if (!events.events().isEmpty()) {
-        new ResponseOutput<>(codec, events, tables(events)).printStreamItem(console.out(), format);
-      }
-      last = events.last();
+      new Follower(console, format, client.send(request))
+          .run(client, withOptions(ApiEndpoints.STREAM_EVENTS, args));
     }
     return ExitCode.SUCCESS;
+  }
+
+  /** Prints events until standard output is closed. IDs are valid on every manager. */
+  private static final class Follower {
+    private final JsonCodec<ClusterEvent> codec = JsonCodec.of(ClusterEvent.class);
+    private final CliConsole console;
+    private final OutputFormat format;
+    private long last;
+    private String lastWarning = "";
+
+    Follower(CliConsole console, OutputFormat format, EventList past) {
+      this.console = console;
+      this.format = format;
+      if (format == OutputFormat.TABLE) {
+        followedRow(HEADINGS).print(console.out());
+      }
+      past.events().forEach(this::print);
+      this.last = past.last();
+    }
+
+    void run(ApiClient client, ApiCall<NoBody, ClusterEvent> request) {
+      while (!console.out().checkError() && !Thread.currentThread().isInterrupted()) {
+        try {
+          client.stream(request.with(ApiParameters.AFTER_EVENT, last), this::print);
+        } catch (CliException e) {
+          if (e.code() != ExitCode.UNREACHABLE) {
+            throw e;
+          }
+          warnOnce(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        }
+        LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
+      }
+    }
+
+    private void warnOnce(String message) {
+      if (!message.equals(lastWarning)) {
+        console.err().print(CliMessageFormatter.warning(message + "; retrying"));
+        console.err().flush();
+      }
+      lastWarning = message;
+    }
+
+    /** Returns false if standard output is closed. */
+    private boolean print(ClusterEvent event) {
+      new ResponseOutput<>(codec, event, List.of(followedRow(row(event))))
+          .printStreamItem(console.out(), format);
+      last = event.id();
+      lastWarning = "";
+      return !console.out().checkError();
+    }
   }
 }

@@ -219,6 +219,26 @@ final class ContextTest {
   }
 
   @Test
+  void followsEventsOnNextManager() throws IOException {
+    assertEquals(
+        ExitCode.SUCCESS, runOnLaptop(code(), "context", "add", "home", url(https)).code());
+    RequestHandler withoutLeader =
+        request ->
+            request.path().endsWith("/stream")
+                ? ServerResponse.text(503, "no leader")
+                : api.handle(request);
+    try (BoundedHttpServer first = serve(cluster.identity(), withoutLeader);
+        BoundedHttpServer second =
+            serve(
+                cluster.identity(),
+                request -> ServerResponse.text(400, "second: " + request.path()))) {
+      Files.writeString(contextFile("managers"), url(first) + "\n" + url(second) + "\n");
+      CliResult follow = runOnLaptop("", "events", "--follow");
+      assertTrue(follow.err().contains("second: /v1/events/stream"), follow.err());
+    }
+  }
+
+  @Test
   void listsEveryUnreachableManager() throws IOException {
     assertEquals(
         ExitCode.SUCCESS, runOnLaptop(code(), "context", "add", "home", url(https)).code());

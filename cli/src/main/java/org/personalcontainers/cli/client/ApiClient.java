@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliMessageFormatter;
 import org.personalcontainers.core.api.ApiCall;
@@ -24,6 +25,7 @@ import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestNotSentException;
 import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.transport.http.StreamedResponse;
 
 /**
  * A client for the API of a manager or agent. It converts error responses into messages for the
@@ -31,6 +33,11 @@ import org.personalcontainers.transport.http.RequestTarget;
  */
 public final class ApiClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
+
+  /** Several keep-alive intervals of the manager. */
+  private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(15);
+
+  private static final int MAX_ERROR_BYTES = 64 * 1024;
   private static final byte[] EMPTY_BODY = new byte[0];
 
   private final ApiTransport transport;
@@ -69,7 +76,7 @@ public final class ApiClient implements AutoCloseable {
 
   /** Sends a request and returns the decoded response. Throws {@link CliException} on an error. */
   public <R> R send(ApiCall<?, R> call) {
-    R response = read(requireSuccess(exchange(call)), call.endpoint().responseType());
+    R response = read(requireSuccess(exchange(call)).body(), call.endpoint().responseType());
     if (response instanceof ClusterStatus status) {
       transport.updateManagers(status);
     }
@@ -92,14 +99,33 @@ public final class ApiClient implements AutoCloseable {
             .contains(parseError(response).code())) {
       return Optional.empty();
     }
-    return Optional.of(read(requireSuccess(response), call.endpoint().responseType()));
+    return Optional.of(read(requireSuccess(response).body(), call.endpoint().responseType()));
   }
 
-  private <R> R read(ClientResponse response, Class<R> type) {
+  /** Passes server-sent events to the listener until it returns false or the stream ends. */
+  public <R> void stream(ApiCall<NoBody, R> call, Predicate<R> listener) {
+    String target = new RequestTarget(call.path(), call.query()).toString();
+    try (StreamedResponse response = transport.stream(target, STREAM_TIMEOUT)) {
+      if (response.status() != 200) {
+        throw toException(response.readAll(MAX_ERROR_BYTES, STREAM_TIMEOUT));
+      }
+      Optional<String> line;
+      while ((line = response.readLine(STREAM_TIMEOUT)).isPresent()) {
+        if (line.get().startsWith("data:")) {
+          byte[] data = line.get().substring("data:".length()).getBytes(StandardCharsets.UTF_8);
+          if (!listener.test(read(data, call.endpoint().responseType()))) {
+            return;
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw CliException.unreachable("the connection to the manager failed: " + e.getMessage());
+    }
+  }
+
+  private <R> R read(byte[] body, Class<R> type) {
     try {
-      return type == NoBody.class
-          ? type.cast(NoBody.INSTANCE)
-          : JsonCodec.large(type).read(response.body());
+      return type == NoBody.class ? type.cast(NoBody.INSTANCE) : JsonCodec.large(type).read(body);
     } catch (DecodeException e) {
       throw CliException.failed(
           "cannot parse the response from "

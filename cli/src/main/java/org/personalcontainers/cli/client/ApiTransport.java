@@ -2,9 +2,11 @@ package org.personalcontainers.cli.client;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
+import org.personalcontainers.transport.http.StreamedResponse;
 
 /** Delivers API requests to a daemon. */
 interface ApiTransport {
@@ -16,6 +18,9 @@ interface ApiTransport {
 
   /** Sends a request like {@link BoundedHttpClient#call(String, String, byte[], Duration)}. */
   ClientResponse call(String method, String path, byte[] body, Duration timeout) throws IOException;
+
+  /** Sends a GET request for a streamed response. */
+  StreamedResponse stream(String path, Duration timeout) throws IOException;
 
   /** Called with every cluster status that the client receives. */
   void updateManagers(ClusterStatus status);
@@ -33,6 +38,11 @@ interface ApiTransport {
     public ClientResponse call(String method, String path, byte[] body, Duration timeout)
         throws IOException {
       return httpClient.call(method, path, body, timeout);
+    }
+
+    @Override
+    public StreamedResponse stream(String path, Duration timeout) throws IOException {
+      return httpClient.stream("GET", path, Map.of(), new byte[0], timeout);
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestNotSentException;
+import org.personalcontainers.transport.http.StreamedResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
@@ -89,6 +90,24 @@ final class FailoverTransport implements ApiTransport {
       }
     }
     return rejection.orElseThrow(() -> allUnreachable(errors));
+  }
+
+  /** Tries one manager. If that fails, the next call tries the next manager. */
+  @Override
+  public StreamedResponse stream(String path, Duration timeout) throws IOException {
+    String url = name();
+    boolean accepted = false;
+    try {
+      StreamedResponse response =
+          clients.computeIfAbsent(url, clientFactory).stream(
+              "GET", path, Map.of(), new byte[0], CONNECT_TIMEOUT);
+      accepted = !FAILOVER_STATUSES.contains(response.status());
+      return response;
+    } finally {
+      if (!accepted) {
+        urls = Stream.concat(urls.stream().skip(1), Stream.of(url)).toList();
+      }
+    }
   }
 
   private void select(String url, RemotePeer manager, List<String> errors) {

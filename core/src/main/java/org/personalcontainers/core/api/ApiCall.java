@@ -21,7 +21,7 @@ public record ApiCall<Q, R>(
     if (!endpoint.parameters().contains(parameter)) {
       throw new IllegalStateException(endpoint + " has no parameter " + parameter.name());
     }
-    String text = String.valueOf(value);
+    String text = parameter.format(value);
     if (endpoint.isPathParameter(parameter)) {
       return new ApiCall<>(endpoint, path.replace("{" + parameter.name() + "}", text), query, body);
     }

@@ -7,6 +7,10 @@ import static org.personalcontainers.core.api.ApiParameters.CREATE_ONLY;
 import static org.personalcontainers.core.api.ApiParameters.DOMAIN;
 import static org.personalcontainers.core.api.ApiParameters.DRY_RUN;
 import static org.personalcontainers.core.api.ApiParameters.ENROLLMENT;
+import static org.personalcontainers.core.api.ApiParameters.EVENT_LIMIT;
+import static org.personalcontainers.core.api.ApiParameters.EVENT_SEVERITY;
+import static org.personalcontainers.core.api.ApiParameters.EVENT_SUBJECT;
+import static org.personalcontainers.core.api.ApiParameters.EVENT_TYPE;
 import static org.personalcontainers.core.api.ApiParameters.FINGERPRINT;
 import static org.personalcontainers.core.api.ApiParameters.FROM_CONTENT;
 import static org.personalcontainers.core.api.ApiParameters.HASH;
@@ -98,8 +102,18 @@ public final class ApiEndpoints {
       declare("GET", "/v1/events", "List events")
           .role(VIEWER)
           .routing(Routing.LEADER_IF_CONNECTED)
-          .parameters(AFTER_EVENT, WAIT)
+          .parameters(EVENT_TYPE, EVENT_SEVERITY, EVENT_SUBJECT, AFTER_EVENT, EVENT_LIMIT, WAIT)
           .returns(EventList.class);
+  public static final ApiEndpoint<NoBody, ClusterEvent> STREAM_EVENTS =
+      declare(
+              "GET",
+              "/v1/events/stream",
+              "Stream stored events; the `Last-Event-ID` header overrides `after` and is valid on"
+                  + " every manager; the stream ends, and 503 is returned, while the manager has no"
+                  + " leader")
+          .role(VIEWER)
+          .parameters(EVENT_TYPE, EVENT_SEVERITY, EVENT_SUBJECT, AFTER_EVENT)
+          .streams(ClusterEvent.class);
   public static final ApiEndpoint<NoBody, TimingTrace> GET_TRACE =
       declare(
               "GET",

@@ -1,11 +1,15 @@
 package org.personalcontainers.core.api;
 
 import java.lang.reflect.InvocationTargetException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * A path or query parameter of an {@link ApiEndpoint}.
  *
- * @param type Boolean, Long (never negative), String, or a record that wraps and validates a string
+ * @param type Boolean, Long (never negative), String, an enum, or a record that wraps and validates
+ *     a string
  * @param remedy the next step for a client that sent an invalid value
  */
 public record ApiParameter<T>(String name, Class<T> type, String description, String remedy) {
@@ -23,6 +27,11 @@ public record ApiParameter<T>(String name, Class<T> type, String description, St
       require(text.matches("[0-9]{1,18}"), "expected a non-negative integer of up to 18 digits");
       return type.cast(Long.valueOf(text));
     }
+    if (type.isEnum()) {
+      List<String> names = Arrays.stream(type.getEnumConstants()).map(this::format).toList();
+      require(names.contains(text), "expected one of: " + String.join(", ", names));
+      return type.getEnumConstants()[names.indexOf(text)];
+    }
     try {
       return type.getConstructor(String.class).newInstance(text);
     } catch (InvocationTargetException e) {
@@ -30,6 +39,13 @@ public record ApiParameter<T>(String name, Class<T> type, String description, St
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("unsupported type of parameter " + name, e);
     }
+  }
+
+  /** Returns the text of a value. An enum constant is in kebab case, as in JSON. */
+  String format(T value) {
+    return value instanceof Enum<?> constant
+        ? constant.name().toLowerCase(Locale.ROOT).replace('_', '-')
+        : String.valueOf(value);
   }
 
   private static void require(boolean valid, String message) {

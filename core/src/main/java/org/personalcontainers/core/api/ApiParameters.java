@@ -55,7 +55,22 @@ public final class ApiParameters {
       new ApiParameter<>(
           "wait", Long.class, "Seconds to wait for a change; larger values than 25 count as 25");
   public static final ApiParameter<Long> AFTER_EVENT =
-      new ApiParameter<>("after", Long.class, "Return only the events after this one");
+      new ApiParameter<>("after", Long.class, "Return only the events after this ID");
+  public static final ApiParameter<Long> EVENT_LIMIT =
+      new ApiParameter<>(
+          "limit",
+          Long.class,
+          "Return at most this many events: the newest, or with `after` the oldest");
+  public static final ApiParameter<EventType> EVENT_TYPE =
+      new ApiParameter<>("type", EventType.class, "Return only events of this type");
+  public static final ApiParameter<ClusterEvent.Severity> EVENT_SEVERITY =
+      new ApiParameter<>(
+          "severity", ClusterEvent.Severity.class, "Return only events of at least this severity");
+  public static final ApiParameter<EventSubject.Filter> EVENT_SUBJECT =
+      new ApiParameter<>(
+          "subject",
+          EventSubject.Filter.class,
+          "Return only events about this subject: KIND or KIND/NAME");
   public static final ApiParameter<String> REASON =
       new ApiParameter<>("reason", String.class, "Description of the change for the history");
   public static final ApiParameter<Boolean> REJECT_OLD_REVISION =

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.api;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import org.personalcontainers.core.spec.NodeName;
 
@@ -29,6 +31,26 @@ public record EventSubject(Kind kind, String name) {
     /** Returns the kind as it appears in JSON and in filters, such as {@code join-key}. */
     public String code() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Selects subjects by {@code KIND} or {@code KIND/NAME}. */
+  public record Filter(String value) {
+    public Filter {
+      List<String> kinds = Arrays.stream(Kind.values()).map(Kind::code).toList();
+      if (!kinds.contains(value.split("/", 2)[0])) {
+        throw new IllegalArgumentException(
+            "expected KIND or KIND/NAME, where KIND is one of: " + String.join(", ", kinds));
+      }
+    }
+
+    public boolean matches(EventSubject subject) {
+      return value.equals(subject.kind().code()) || value.equals(subject.toString());
+    }
+
+    @Override
+    public String toString() {
+      return value;
     }
   }
 

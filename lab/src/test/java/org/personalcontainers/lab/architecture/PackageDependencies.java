@@ -61,7 +61,8 @@ record PackageDependencies(String root) {
           Map.entry("manager.peer.jgroups", Set.of()),
           Map.entry("manager.history", Set.of("manager.reconciler", "manager.store")),
           Map.entry(
-              "manager.join", Set.of("manager.history", "manager.reconciler", "manager.store")),
+              "manager.join",
+              Set.of("manager.events", "manager.history", "manager.reconciler", "manager.store")),
           Map.entry(
               "manager.server",
               Set.of(

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.api.ApiRouter;
 import org.personalcontainers.manager.api.BootstrapEndpoints;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.Bootstrapper;
 import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.JoinRequestEndpoints;
@@ -86,7 +88,8 @@ final class JoinTestCluster implements AutoCloseable {
     ApiRouter bootstrap =
         new BootstrapEndpoints(
                 bootstrapper,
-                input -> new PlanResponse(input.spec().cluster(), 1, List.of(), List.of()))
+                input -> new PlanResponse(input.spec().cluster(), 1, List.of(), List.of()),
+                new EventLog(new NodeName("pi1"), InstantSource.system()))
             .router();
     Caller root = new Caller("root", UserRole.ADMIN, "local");
     SortedMap<String, RequestHandler> handlers =

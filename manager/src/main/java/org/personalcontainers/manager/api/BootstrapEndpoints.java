@@ -7,13 +7,16 @@ import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.Bootstrapper;
 
 /** The bootstrap endpoints. They are served only on the Unix socket, never on the network. */
 public record BootstrapEndpoints(
-    Bootstrapper bootstrapper, Function<PlanningInput, PlanResponse> preview) {
+    Bootstrapper bootstrapper, Function<PlanningInput, PlanResponse> preview, EventLog eventLog) {
   public ApiRouter router() {
     return new ApiRouter(
         List.of(
@@ -32,10 +35,19 @@ public record BootstrapEndpoints(
 
   private BootstrapMessages.Result bootstrap(ApiRequest apiRequest, BootstrapMessages.Request body)
       throws InterruptedException {
+    boolean resumed = bootstrapper.hasCluster();
     return switch (bootstrapper.bootstrap(body)) {
-      case Bootstrapper.Result.Created(var state) ->
-          new BootstrapMessages.Result(
-              state.spec().cluster(), state.ledger().cluster(), state.ledger().revision());
+      case Bootstrapper.Result.Created(var state) -> {
+        if (!resumed) {
+          eventLog.record(
+              EventType.CLUSTER_BOOTSTRAPPED,
+              EventSubject.CLUSTER,
+              apiRequest.caller().actor(),
+              "bootstrapped cluster " + state.spec().cluster());
+        }
+        yield new BootstrapMessages.Result(
+            state.spec().cluster(), state.ledger().cluster(), state.ledger().revision());
+      }
       case Bootstrapper.Result.Rejected rejection -> throw toException(rejection);
     };
   }

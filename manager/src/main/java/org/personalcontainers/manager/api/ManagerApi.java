@@ -51,6 +51,7 @@ public final class ManagerApi implements RequestHandler {
     List<ApiRoute> routes = new ArrayList<>();
     routes.add(new ApiRoute(ApiEndpoints.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
     routes.addAll(new StatusEndpoints(context, dependencies.tracer(), dependencies.self()).all());
+    routes.addAll(new EventEndpoints(context).all());
     routes.addAll(new SpecEndpoints(context).all());
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
     routes.addAll(new StackEndpoints(context).all());

@@ -9,7 +9,6 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NetworkList;
@@ -25,7 +24,7 @@ import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
 
 /**
- * Endpoints for status, approvals and events.
+ * Endpoints for status and approvals.
  *
  * @param self this manager's node
  */
@@ -47,7 +46,6 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
         ApiRoute.of(ApiEndpoints.APPROVE, this::approve),
         ApiRoute.of(ApiEndpoints.LIST_NETWORKS, this::networks),
         ApiRoute.of(ApiEndpoints.LIST_VOLUMES, this::volumes),
-        ApiRoute.of(ApiEndpoints.LIST_EVENTS, this::events),
         ApiRoute.of(ApiEndpoints.GET_TRACE, _ -> tracer.trace()));
   }
 
@@ -159,11 +157,5 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
 
   private PlanningInput planningInput() {
     return context.snapshot().input();
-  }
-
-  private EventList events(ApiRequest apiRequest) throws InterruptedException {
-    long after = apiRequest.query(ApiParameters.AFTER_EVENT).orElse(0L);
-    context.eventLog().await(after, waitTimeout(apiRequest));
-    return context.eventLog().list(after, _ -> true);
   }
 }

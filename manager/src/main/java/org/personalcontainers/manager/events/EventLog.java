@@ -12,6 +12,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.api.EventSubject;
@@ -30,6 +31,9 @@ public final class EventLog implements EventSink {
   static final int MAX_REPEATS_PER_HOUR = 20;
 
   private static final int MAX_REPEAT_COUNTERS = 256;
+
+  /** A message can quote user input, which must not control the terminal of whoever reads it. */
+  private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cc}+");
 
   private final NodeName self;
   private final InstantSource clock;
@@ -65,7 +69,14 @@ public final class EventLog implements EventSink {
       EventType type, EventSubject subject, Optional<ClusterEvent.Actor> actor, String message) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     ClusterEvent event =
-        new ClusterEvent(0, now, type, type.severity(), subject, actor, truncate(message));
+        new ClusterEvent(
+            0,
+            now,
+            type,
+            type.severity(),
+            subject,
+            actor,
+            truncate(CONTROL_CHARACTERS.matcher(message).replaceAll(" ")));
     EventRecord record = new EventRecord(random.nextLong(), event);
     if (record.isUserAction() || countRepeat(event) <= MAX_REPEATS_PER_HOUR) {
       enqueue(record);

@@ -118,6 +118,10 @@ public final class Bootstrapper {
     record Rejected(Result.Rejected rejection) implements DryRunResult {}
   }
 
+  public boolean hasCluster() {
+    return store.state().isPresent();
+  }
+
   /** Validates a bootstrap without changing anything. */
   public synchronized DryRunResult dryRun(Optional<String> yaml) {
     try {

@@ -5,9 +5,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.events.EventSink;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.store.MemberId;
@@ -33,6 +36,7 @@ public final class NodeAdmission {
   private final InstantSource clock;
   private final Duration pollTimeout;
   private final PendingJoinRequests pending;
+  private volatile EventSink events = (_, _, _) -> {};
 
   /**
    * Creates the admission service.
@@ -50,6 +54,11 @@ public final class NodeAdmission {
     this.clock = clock;
     this.pollTimeout = pollTimeout;
     this.pending = new PendingJoinRequests(nanos);
+  }
+
+  /** Sets the receiver of the event that a node has joined with a join key. */
+  public void onEvent(EventSink sink) {
+    events = sink;
   }
 
   /** Returns the server's proof, or empty if the key is unknown. */
@@ -181,6 +190,13 @@ public final class NodeAdmission {
       throws InterruptedException {
     CommitResult result =
         store.change(new AdmitNodeChange(store, clock, candidate, nodeKey, key, actor));
+    if (result instanceof CommitResult.Committed && key.isPresent()) {
+      events.record(
+          EventType.NODE_ADMITTED,
+          EventSubject.node(candidate.name()),
+          "node %s at %s joined with join key %s"
+              .formatted(candidate.name(), candidate.address(), key.get().key().id()));
+    }
     return switch (result) {
       case CommitResult.Committed _ ->
           admitted(state, AdmissionRecord.of(store.documents(), candidate.name()).orElseThrow());

@@ -58,13 +58,16 @@ public final class Manager implements AutoCloseable {
   private final ClusterLifecycle lifecycle;
   private final BoundedHttpServer socket;
   private final BoundedHttpServer tlsServer;
+  private final EventLog eventLog;
   private final List<Thread> backgroundTasks;
 
   private Manager(
       ClusterLifecycle lifecycle,
       BoundedHttpServer socket,
       BoundedHttpServer tlsServer,
+      EventLog eventLog,
       List<Thread> backgroundTasks) {
+    this.eventLog = eventLog;
     this.lifecycle = lifecycle;
     this.socket = socket;
     this.tlsServer = tlsServer;
@@ -115,6 +118,7 @@ public final class Manager implements AutoCloseable {
     JoinKeyRepository keys = new JoinKeyRepository(lifecycle, clock, random);
     NodeAdmission admission =
         new NodeAdmission(lifecycle, keys, clock, System::nanoTime, ADMISSION_HOLD);
+    admission.onEvent(eventLog);
     AgentLogClient logs = new AgentLogClient(connector(self, paths));
     ManagerApi api =
         new ManagerApi(
@@ -130,7 +134,7 @@ public final class Manager implements AutoCloseable {
         openSocket(
             paths,
             new SocketRouter(
-                new BootstrapEndpoints(bootstrapper, PlanView::preview).router(),
+                new BootstrapEndpoints(bootstrapper, PlanView::preview, eventLog).router(),
                 new JoinRequestEndpoints(admission),
                 new MemberCommandEndpoint(self.node(), lifecycle::execute),
                 routes,
@@ -146,7 +150,7 @@ public final class Manager implements AutoCloseable {
         List.of(
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
             Thread.startVirtualThread(() -> startKeyLifetimes(keys)));
-    return new Manager(lifecycle, socket, tlsServer, backgroundTasks);
+    return new Manager(lifecycle, socket, tlsServer, eventLog, backgroundTasks);
   }
 
   private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {
@@ -215,6 +219,7 @@ public final class Manager implements AutoCloseable {
   @Override
   public void close() throws IOException {
     backgroundTasks.forEach(Thread::interrupt);
+    eventLog.shutDown();
     socket.close();
     tlsServer.close();
     lifecycle.close();

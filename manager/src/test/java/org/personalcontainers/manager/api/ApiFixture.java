@@ -36,6 +36,7 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
   private final List<JoinKeyId> revoked = new ArrayList<>();
   private final ClusterCa ca = ClusterCa.create(new ClusterId("c1"));
   private volatile Instant now = Instant.now();
+  private final EventLog eventLog = new EventLog(PI1, () -> now);
   private volatile StackLogSource logs =
       (node, target) -> {
         throw new IOException("no log source configured");
@@ -84,9 +85,12 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
     now = now.plus(duration);
   }
 
+  public EventLog eventLog() {
+    return eventLog;
+  }
+
   public ManagerApi api() {
     InstantSource clock = () -> now;
-    EventLog eventLog = new EventLog(PI1, clock);
     ReconcileTracer tracer = new ReconcileTracer(clock, new ReconcileRecorder(eventLog));
     return new ManagerApi(
         new ManagerApi.Dependencies(
