@@ -136,7 +136,7 @@ final class ClusterBootstrapTest {
     CliResult result = run("", "cluster", "bootstrap", "--yes", "--ttl", "30m", "--uses", "2");
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());
     JoinKeyList.CreateRequest expected =
-        new JoinKeyList.CreateRequest(Optional.of(Duration.ofMinutes(30)), Optional.of(2));
+        new JoinKeyList.CreateRequest(Optional.of(30 * 60L), Optional.of(2));
     assertEquals(Optional.of(expected), limits);
   }
 

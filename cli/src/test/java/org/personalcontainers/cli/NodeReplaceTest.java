@@ -90,7 +90,8 @@ final class NodeReplaceTest {
                 node,
                 new IpAddress("192.0.2.12"),
                 "ab".repeat(32),
+                NodeList.Cause.NAME_CONFLICT,
                 "the node already exists with a different key",
-                Duration.ofSeconds(3))));
+                60)));
   }
 }

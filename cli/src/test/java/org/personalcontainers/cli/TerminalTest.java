@@ -122,7 +122,7 @@ final class TerminalTest {
     BootstrapMessages.Preview preview = new BootstrapMessages.Preview("", plan, List.of());
     RequestHandler manager =
         request ->
-            request.query().containsKey("dry_run")
+            request.path().equals("/v1/bootstrap/plan")
                 ? ServerResponse.json(JsonCodec.of(BootstrapMessages.Preview.class).write(preview))
                 : ServerResponse.text(
                     request.path().equals("/v1/cluster") ? 421 : 503, "pi2 is unreachable");

@@ -17,6 +17,9 @@ import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl cert ls}. */
 final class CertListCommand implements ApiGetCommand<CertificateList> {
+  private static final String NO_EMAIL =
+      "no certificates are ordered because ingress.email is not set in cluster.yml; to set it, run:"
+          + " pcctl cluster edit";
   private static final String NONE = "-";
 
   @Override
@@ -52,8 +55,8 @@ final class CertListCommand implements ApiGetCommand<CertificateList> {
     rows.add(List.of("NAME", "STATUS", "EXPIRES", "INSTALLED", "NEXT ORDER", "MESSAGE"));
     response.certificates().forEach(certificate -> rows.add(row(certificate)));
     List<TextTable> tables = new ArrayList<>(List.of(new TextTable(rows)));
-    if (!response.note().isEmpty()) {
-      tables.add(new TextTable(List.of(List.of(response.note()))));
+    if (!response.emailConfigured()) {
+      tables.add(new TextTable(List.of(List.of(NO_EMAIL))));
     }
     return tables;
   }

@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.change;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -73,7 +74,9 @@ public final class StatusTables {
 
   private static List<String> cachedRow(ClusterStatus.CacheInfo cached) {
     String source = "by former leader " + cached.by() + ", received ";
-    return List.of("Observed:", source + HumanDurations.format(cached.ago()) + " ago");
+    return List.of(
+        "Observed:",
+        source + HumanDurations.format(Duration.ofSeconds(cached.ageSeconds())) + " ago");
   }
 
   /** Lists the Raft members. */
@@ -139,14 +142,18 @@ public final class StatusTables {
       return node.activities().stream()
           .map(
               job ->
-                  text(node.name(), job.text()) + " (" + HumanDurations.format(job.since()) + ")")
+                  text(node.name(), job.text())
+                      + " ("
+                      + HumanDurations.format(Duration.ofSeconds(job.runningSeconds()))
+                      + ")")
           .collect(Collectors.joining("; "));
     }
     String note = node.note().isEmpty() ? "" : ": " + onOneLine(node.note());
     return switch (node.state()) {
       case READY -> note.isEmpty() ? "Ready" : "Reachable" + note;
       case UNREACHABLE -> "Unreachable" + note;
-      case UNMANAGED -> "Unmanaged" + note;
+      case UNMANAGED -> "Unmanaged: in the swarm but not in cluster.yml";
+      case REMOVING -> "Unmanaged: being removed from the swarm";
     };
   }
 

@@ -187,7 +187,7 @@ final class ClusterKeyCommand implements CliCommand {
     if (key.state() != JoinKeyList.State.ACTIVE) {
       return "no longer valid";
     }
-    return describeLimits(key.uses(), key.expiresIn());
+    return describeLimits(key.uses(), key.expiresInSeconds().map(Duration::ofSeconds));
   }
 
   private static String describeLimits(Optional<Integer> uses, Optional<Duration> remaining) {
@@ -214,7 +214,8 @@ final class ClusterKeyCommand implements CliCommand {
       }
       client.send(ApiEndpoints.REVOKE_JOIN_KEY.with(ApiParameters.JOIN_KEY, key.id()));
       JoinKeyList.Key revoked =
-          new JoinKeyList.Key(key.id(), JoinKeyList.State.REVOKED, key.expiresIn(), key.uses());
+          new JoinKeyList.Key(
+              key.id(), JoinKeyList.State.REVOKED, key.expiresInSeconds(), key.uses());
       return show(
           revoked,
           "Key " + id + " revoked. Nodes that have already joined are not affected.",

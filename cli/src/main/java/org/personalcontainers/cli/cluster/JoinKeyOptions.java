@@ -36,7 +36,7 @@ final class JoinKeyOptions {
 
   /** Parses the limits. The defaults are 24 hours and unlimited uses. */
   static JoinKeyList.CreateRequest parse(ParseResult args) {
-    return new JoinKeyList.CreateRequest(parseTtl(args), parseUses(args));
+    return new JoinKeyList.CreateRequest(parseTtl(args).map(Duration::toSeconds), parseUses(args));
   }
 
   /** Returns empty if no limit option is set. */

@@ -22,7 +22,6 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.identity.KeyFingerprint;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -64,8 +63,7 @@ record AdmissionFlow(
       }
       ExitCode watchResult;
       try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
-        client.send(
-            request.with(ApiParameters.FINGERPRINT, new KeyFingerprint(pendingNode.fingerprint())));
+        client.send(request.with(ApiParameters.FINGERPRINT, pendingNode.fingerprint()));
         print(pendingNode, pendingNode.name() + " " + successMessage, console.out(), format);
         if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
           return finishWithoutWaiting(client, console);

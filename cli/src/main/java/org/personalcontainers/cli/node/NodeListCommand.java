@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.node;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.cli.change.StatusTables;
@@ -55,7 +56,7 @@ final class NodeListCommand implements ApiGetCommand<NodeList> {
               pendingNode.name().value(),
               pendingNode.address().value(),
               pendingNode.fingerprint(),
-              HumanDurations.format(pendingNode.since()),
+              HumanDurations.format(Duration.ofSeconds(pendingNode.waitingSeconds())),
               pendingNode.reason()));
     }
     return new TextTable(rows);

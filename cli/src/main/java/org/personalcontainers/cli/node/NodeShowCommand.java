@@ -50,7 +50,7 @@ final class NodeShowCommand implements ApiGetCommand<NodeDetails> {
             response.node().labels().entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .collect(Collectors.joining(" "))));
-    response.facts().forEach(fact -> rows.add(List.of(fact.name(), fact.text())));
+    response.facts().map(NodeFactRows::of).ifPresent(rows::addAll);
     return List.of(
         StatusTables.nodes(List.of(response.node())),
         new TextTable(rows),

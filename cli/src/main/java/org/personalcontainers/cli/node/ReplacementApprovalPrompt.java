@@ -47,19 +47,8 @@ record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, Output
   private List<ApprovalList.Approval> pendingApprovals() {
     return UnreachableRetry.call(approvals.console(), approvals::list).stream()
         .filter(approval -> approval.state() == ApprovalList.State.PENDING)
-        .filter(this::concernsNode)
+        .filter(approval -> approval.affectedNodes().contains(node))
         .toList();
-  }
-
-  /**
-   * A step that the manager executes itself has no node, so the node name is looked up in its
-   * description.
-   */
-  private boolean concernsNode(ApprovalList.Approval approval) {
-    return approval
-        .node()
-        .map(node::equals)
-        .orElseGet(() -> List.of(approval.text().split("[ ,]+", -1)).contains(node.value()));
   }
 
   /**

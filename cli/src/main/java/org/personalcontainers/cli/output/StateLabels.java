@@ -1,14 +1,36 @@
 package org.personalcontainers.cli.output;
 
 import java.util.Locale;
+import java.util.function.Function;
+import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.status.Fact;
 
-/** Capitalizes states for tables. JSON and YAML output keep the API's values. */
+/** Formats states for tables. JSON and YAML output keep the API's values. */
 public final class StateLabels {
   private StateLabels() {}
 
   /** Takes the name of an enum constant, because an Enum parameter loads its class at startup. */
   public static String ofConstant(String name) {
-    return of(name.toLowerCase(Locale.ROOT).replace('_', ' '));
+    return of(inWords(name));
+  }
+
+  public static String describe(VolumeList.MountState state) {
+    return state == VolumeList.MountState.DIRECTORIES_PENDING
+        ? "mounted, directories pending"
+        : inWords(state.name());
+  }
+
+  /** Returns the description of a known fact, or the reason why it is unknown. */
+  public static <T> String describe(Fact<T> fact, Function<T, String> format) {
+    return switch (fact) {
+      case Fact.Known<T>(T value) -> format.apply(value);
+      case Fact.Unknown<T>(String reason) -> "unknown: " + reason;
+    };
+  }
+
+  /** Returns the name of an enum constant as lower-case words. */
+  public static String inWords(String name) {
+    return name.toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   public static String of(String state) {

@@ -43,15 +43,26 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NAME", "TYPE", "MOUNT", "STATUS", "HEAL"));
     for (VolumeList.Volume volume : response.volumes()) {
-      String heals = volume.heals().isEmpty() ? "-" : volume.heals();
+      String heals =
+          volume
+              .pendingHeals()
+              .map(fact -> StateLabels.describe(fact, count -> count + " pending"))
+              .orElse("-");
       rows.add(
           List.of(
               volume.name().value(),
-              volume.kind(),
+              volume
+                  .replication()
+                  .map(VolumeListCommand::describe)
+                  .orElse("local (not replicated)"),
               volume.mount().value(),
-              StateLabels.of(volume.state()),
+              StateLabels.ofConstant(volume.state().name()),
               heals));
     }
     return List.of(new TextTable(rows));
+  }
+
+  private static String describe(VolumeList.Replication replication) {
+    return "replica " + replication.replicas() + (replication.arbiters() == 0 ? "" : " + arbiter");
   }
 }

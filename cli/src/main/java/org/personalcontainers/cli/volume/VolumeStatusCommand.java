@@ -50,7 +50,7 @@ final class VolumeStatusCommand implements ApiGetCommand<VolumeList> {
                 name,
                 brick.node().value(),
                 "brick " + brick.path(),
-                StateLabels.of(brick.state())));
+                StateLabels.ofConstant(brick.state().name())));
       }
       for (VolumeList.NodeMount mount : volume.mounts()) {
         rows.add(
@@ -58,7 +58,8 @@ final class VolumeStatusCommand implements ApiGetCommand<VolumeList> {
                 name,
                 mount.node().value(),
                 "mount " + volume.mount(),
-                StateLabels.of(mount.state())));
+                StateLabels.of(StateLabels.describe(mount.state()))
+                    + mount.reason().map(reason -> ": " + reason).orElse("")));
       }
     }
     return List.of(new TextTable(rows));

@@ -3,7 +3,6 @@ package org.personalcontainers.cli.change;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -69,8 +68,7 @@ final class StatusTablesTest {
   /** The last running step can be slow even though nothing is waiting. */
   @Test
   void remainingWorkIncludesRunningSteps() {
-    ClusterStatus.Activity job =
-        new ClusterStatus.Activity("pi1: install Docker", Duration.ofSeconds(70));
+    ClusterStatus.Activity job = new ClusterStatus.Activity("pi1: install Docker", 70);
     ClusterStatus reconciling = status(ClusterStatus.State.RECONCILING, List.of(job), List.of());
     assertEquals(
         List.of(List.of("NODE", "STEP"), List.of("pi1", "install Docker (1m10s)")),

@@ -7,7 +7,6 @@ import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** The path and query parameters of {@link ApiEndpoints}. */
 public final class ApiParameters {
@@ -79,12 +78,9 @@ public final class ApiParameters {
           Boolean.class,
           "Return 409 if the text is that of an older revision; for clients that have not read the"
               + " current one");
-  public static final ApiParameter<KeyFingerprint> FINGERPRINT =
+  public static final ApiParameter<String> FINGERPRINT =
       new ApiParameter<>(
-          "fingerprint",
-          KeyFingerprint.class,
-          "Return 409 if the pending node has a different key",
-          "to list nodes, run: pcctl node ls");
+          "fingerprint", String.class, "Return 409 if the pending node has a different key");
   public static final ApiParameter<Boolean> LEADER_ONLY =
       new ApiParameter<>(
           "leader_only",

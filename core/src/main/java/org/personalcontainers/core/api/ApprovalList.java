@@ -14,8 +14,20 @@ public record ApprovalList(List<Approval> approvals) {
   /**
    * An approval for one destructive step. It is valid only for that step's target and for the
    * current revision.
+   *
+   * @param node the node that executes the step; empty if the manager applies it to its store
+   * @param affectedNodes the nodes whose data or identity the step concerns
    */
-  public record Approval(ApprovalId id, Optional<NodeName> node, String text, State state) {}
+  public record Approval(
+      ApprovalId id,
+      Optional<NodeName> node,
+      List<NodeName> affectedNodes,
+      String text,
+      State state) {
+    public Approval {
+      affectedNodes = List.copyOf(affectedNodes);
+    }
+  }
 
   /** Whether an operator has approved the step. */
   public enum State {

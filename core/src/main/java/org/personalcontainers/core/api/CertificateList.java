@@ -9,9 +9,9 @@ import org.personalcontainers.core.spec.NodeName;
 /**
  * The required and the issued certificates.
  *
- * @param note the reason if the list is empty
+ * @param emailConfigured whether cluster.yml sets ingress.email, without which nothing is ordered
  */
-public record CertificateList(List<Item> certificates, String note) {
+public record CertificateList(List<Item> certificates, boolean emailConfigured) {
   public CertificateList {
     certificates = List.copyOf(certificates);
   }

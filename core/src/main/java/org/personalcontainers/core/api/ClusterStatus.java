@@ -1,6 +1,5 @@
 package org.personalcontainers.core.api;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -69,7 +68,7 @@ public record ClusterStatus(
    *
    * @param by the node of that leader
    */
-  public record CacheInfo(NodeName by, Duration ago) {}
+  public record CacheInfo(NodeName by, long ageSeconds) {}
 
   /**
    * A node, whether or not it is in the spec.
@@ -101,9 +100,11 @@ public record ClusterStatus(
     READY,
     UNREACHABLE,
     /** A swarm node that is not in the cluster spec. */
-    UNMANAGED
+    UNMANAGED,
+    /** A node that was removed from the cluster and is still in the swarm. */
+    REMOVING
   }
 
   /** A step that is running on a node. */
-  public record Activity(String text, Duration since) {}
+  public record Activity(String text, long runningSeconds) {}
 }

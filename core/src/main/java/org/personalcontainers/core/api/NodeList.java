@@ -1,6 +1,5 @@
 package org.personalcontainers.core.api;
 
-import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -16,8 +15,26 @@ public record NodeList(List<ClusterStatus.Node> nodes, List<PendingNode> pending
    * A node that is waiting to be admitted.
    *
    * @param fingerprint the fingerprint of its public key, to compare with the one shown on the node
-   * @param reason why it was not admitted automatically
+   * @param cause why it was not admitted automatically
+   * @param reason the details, and the next step
    */
   public record PendingNode(
-      NodeName name, IpAddress address, String fingerprint, String reason, Duration since) {}
+      NodeName name,
+      IpAddress address,
+      String fingerprint,
+      Cause cause,
+      String reason,
+      long waitingSeconds) {}
+
+  /** Why a node is pending. */
+  public enum Cause {
+    JOIN_KEY_EXPIRED,
+    JOIN_KEY_EXHAUSTED,
+    /** The node was removed or replaced and still uses its old key. */
+    NODE_KEY_REVOKED,
+    /** Another node has this name. */
+    NAME_CONFLICT,
+    /** The cluster could not add the node, for example because its address is in use. */
+    REJECTED
+  }
 }

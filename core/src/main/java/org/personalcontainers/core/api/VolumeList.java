@@ -1,9 +1,11 @@
 package org.personalcontainers.core.api;
 
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Fact;
 
 /** The volumes in the cluster spec. */
 public record VolumeList(List<Volume> volumes) {
@@ -14,15 +16,16 @@ public record VolumeList(List<Volume> volumes) {
   /**
    * One volume.
    *
-   * @param kind for example "replica 3", or why the volume is not shared
-   * @param heals how many files are pending heal, or why that is unknown
+   * @param replication the observed layout, or the layout in the spec; empty for a local volume
+   * @param pendingHeals how many files are pending heal; empty if Gluster does not report the
+   *     volume
    */
   public record Volume(
       VolumeName name,
-      String kind,
+      Optional<Replication> replication,
       HostPath mount,
-      String state,
-      String heals,
+      State state,
+      Optional<Fact<Integer>> pendingHeals,
       List<Brick> bricks,
       List<NodeMount> mounts) {
     public Volume {
@@ -31,9 +34,56 @@ public record VolumeList(List<Volume> volumes) {
     }
   }
 
-  /** A brick or a local directory. */
-  public record Brick(NodeName node, HostPath path, String state) {}
+  /**
+   * The layout of a replicated volume.
+   *
+   * @param replicas the bricks with data, not counting arbiters
+   */
+  public record Replication(int replicas, int arbiters) {}
 
-  /** The state of the volume's mount on one node. */
-  public record NodeMount(NodeName node, String state) {}
+  /** The state of a volume. CREATED, STARTED and STOPPED are Gluster's states. */
+  public enum State {
+    PENDING,
+    LOCAL,
+    CREATED,
+    STARTED,
+    STOPPED,
+    UNKNOWN
+  }
+
+  /** A brick or a local directory. */
+  public record Brick(NodeName node, HostPath path, BrickState state) {}
+
+  /** The state of a brick. A local directory is CREATED. */
+  public enum BrickState {
+    PENDING,
+    CREATED,
+    ONLINE,
+    OFFLINE,
+    UNKNOWN
+  }
+
+  /**
+   * The volume's mount on one node.
+   *
+   * @param reason why the state is unknown
+   */
+  public record NodeMount(NodeName node, MountState state, Optional<String> reason) {}
+
+  /** The state of a mount. */
+  public enum MountState {
+    MOUNTED,
+    /** Mounted, but the standard directories have not been created yet. */
+    DIRECTORIES_PENDING,
+    NOT_MOUNTED,
+    /** The mount did not respond in time, for example under load. */
+    SLOW,
+    /** The client is running, but cannot reach enough bricks. */
+    DISCONNECTED,
+    /** The client process has exited. */
+    DEAD,
+    /** The node is unreachable. */
+    UNREACHABLE,
+    UNKNOWN
+  }
 }

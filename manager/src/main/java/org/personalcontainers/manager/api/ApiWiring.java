@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.api;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,10 @@ public final class ApiWiring {
 
     private static JoinKeyList.Key key(JoinKeyRepository.Summary summary) {
       return new JoinKeyList.Key(
-          summary.id(), summary.state(), summary.remaining(), summary.uses());
+          summary.id(),
+          summary.state(),
+          summary.remaining().map(Duration::toSeconds),
+          summary.uses());
     }
 
     @Override

@@ -43,14 +43,7 @@ record CertificateView(
                         Optional.ofNullable(certificates.get(name)),
                         Optional.ofNullable(orders.get(name))))
             .toList(),
-        note());
-  }
-
-  private String note() {
-    return input.spec().ingress().email().isPresent()
-        ? ""
-        : "no certificates are ordered because ingress.email is not set in cluster.yml; to set it,"
-            + " run: pcctl cluster edit";
+        input.spec().ingress().email().isPresent());
   }
 
   private CertificateList.Item of(

@@ -2,11 +2,7 @@ package org.personalcontainers.manager.api;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import org.personalcontainers.core.api.NodeDetails;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.IpAddress;
@@ -14,61 +10,26 @@ import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 
-/** Formats a node's hardware and OS facts for display. */
+/** Builds the API representation of a node's hardware and OS, and warns about problems. */
 final class MachineView {
   /** Usage is reported in steps of five, rounded up, so this means more than 90%. */
   private static final int NEARLY_FULL = 95;
 
   private MachineView() {}
 
-  static List<NodeDetails.Fact> facts(MachineStatus machine) {
-    return List.of(
-        new NodeDetails.Fact("memory", machine.memory() + " MiB"),
-        new NodeDetails.Fact("memory limits", limits(machine)),
-        new NodeDetails.Fact("missing modules", missingModules(machine)),
-        new NodeDetails.Fact("clock", format(machine.clock())),
-        new NodeDetails.Fact("disks", disks(machine)),
-        new NodeDetails.Fact("addresses", addresses(machine)),
-        new NodeDetails.Fact(
-            "name servers",
-            machine.nameServers().map(NameListFormatter::format).orElse("unknown")));
-  }
-
-  private static String addresses(MachineStatus machine) {
-    return machine.addresses().entrySet().stream()
-        .map(address -> address.getKey() + " (" + address.getValue() + ")")
-        .collect(Collectors.joining(", "));
-  }
-
-  /** Services run without memory limits, so this is a detail and not a warning. */
-  private static String limits(MachineStatus machine) {
-    return machine.limits().equals(Fact.known(MachineStatus.MemoryLimits.IGNORED))
-        ? "not enforced: add cgroup_enable=memory to the kernel command line and reboot"
-        : format(machine.limits());
-  }
-
-  private static String format(Fact<? extends Enum<?>> fact) {
-    return switch (fact) {
-      case Fact.Known<? extends Enum<?>>(var value) ->
-          value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-      case Fact.Unknown<? extends Enum<?>>(String reason) -> "unknown: " + reason;
-    };
-  }
-
-  private static String missingModules(MachineStatus machine) {
-    return switch (machine.missingModules()) {
-      case Fact.Known<SortedSet<String>>(var modules) ->
-          modules.isEmpty() ? "none" : String.join(", ", modules);
-      case Fact.Unknown<SortedSet<String>>(String reason) -> "unknown: " + reason;
-    };
-  }
-
-  private static String disks(MachineStatus machine) {
-    StringJoiner all = new StringJoiner(", ");
+  static NodeDetails.Machine of(MachineStatus machine) {
+    List<NodeDetails.Disk> disks = new ArrayList<>();
     machine
         .disks()
-        .forEach((path, disk) -> all.add(path + " " + disk.size() + " MiB, " + disk.used() + " %"));
-    return all.toString();
+        .forEach((path, disk) -> disks.add(new NodeDetails.Disk(path, disk.size(), disk.used())));
+    return new NodeDetails.Machine(
+        machine.memory(),
+        machine.limits(),
+        machine.missingModules(),
+        machine.clock(),
+        disks,
+        machine.addresses(),
+        machine.nameServers());
   }
 
   /** Returns the problems that will disrupt work, each with its remedy. */

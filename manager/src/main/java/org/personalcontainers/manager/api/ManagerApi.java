@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,8 +63,12 @@ public final class ManagerApi implements RequestHandler {
   }
 
   private static byte[] openApi() {
-    try (InputStream in = ManagerApi.class.getResourceAsStream("openapi.json")) {
-      return Objects.requireNonNull(in, "openapi.json is not packaged").readAllBytes();
+    try (InputStream in = ManagerApi.class.getResourceAsStream("/openapi.json")) {
+      if (in == null) {
+        throw ApiException.notFound(
+            "this build does not include openapi.json", "see docs/reference/openapi.json");
+      }
+      return in.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,11 +1,11 @@
 package org.personalcontainers.manager.api;
 
-import java.util.StringJoiner;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.personalcontainers.core.api.NetworkList;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.Subnet;
 
 /** Builds the API representation of the networks. */
 record NetworkView(PlanningInput input) {
@@ -18,28 +18,28 @@ record NetworkView(PlanningInput input) {
       case NetworkSpec.Overlay overlay ->
           new NetworkList.Network(
               overlay.name(),
-              "overlay",
-              overlay.subnet().map(Subnet::toString).orElse(""),
-              state(overlay.name()));
+              NetworkList.Driver.OVERLAY,
+              overlay.subnet(),
+              state(overlay.name()),
+              new TreeMap<>());
       case NetworkSpec.Macvlan macvlan ->
           new NetworkList.Network(
               macvlan.name(),
-              "macvlan",
-              macvlan.subnet().toString(),
-              state(macvlan.name()) + ranges(macvlan.name()));
+              NetworkList.Driver.MACVLAN,
+              Optional.of(macvlan.subnet()),
+              state(macvlan.name()),
+              input.ledger().ranges(macvlan.name()));
     };
   }
 
-  private String state(NetworkName name) {
+  private NetworkList.State state(NetworkName name) {
     return input
         .swarm()
-        .map(view -> view.cluster().networks().containsKey(name) ? "Created" : "Pending")
-        .orElse("Unknown: no swarm manager is reachable");
-  }
-
-  private String ranges(NetworkName name) {
-    StringJoiner ranges = new StringJoiner(", ", "; ", "").setEmptyValue("");
-    input.ledger().ranges(name).forEach((node, range) -> ranges.add(node + " " + range));
-    return ranges.toString();
+        .map(
+            view ->
+                view.cluster().networks().containsKey(name)
+                    ? NetworkList.State.CREATED
+                    : NetworkList.State.PENDING)
+        .orElse(NetworkList.State.UNKNOWN);
   }
 }

@@ -94,7 +94,13 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
    * by now.
    */
   private static Optional<KeyFingerprint> expectedKey(ApiRequest apiRequest) {
-    return apiRequest.query(ApiParameters.FINGERPRINT);
+    try {
+      return apiRequest.query(ApiParameters.FINGERPRINT).map(KeyFingerprint::new);
+    } catch (IllegalArgumentException invalid) {
+      throw ApiException.badRequest(
+          "invalid parameter \"fingerprint\": " + invalid.getMessage(),
+          "to list nodes, run: pcctl node ls");
+    }
   }
 
   /** A reachable member cannot be replaced, because two machines would share one name. */

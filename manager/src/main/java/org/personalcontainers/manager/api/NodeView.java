@@ -2,10 +2,8 @@ package org.personalcontainers.manager.api;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.personalcontainers.core.api.ClusterStatus;
@@ -24,7 +22,6 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 
 /** Builds the API representation of the nodes. */
@@ -39,7 +36,8 @@ record NodeView(PlanningInput input) {
   }
 
   private static ClusterStatus.Node withSource(ClusterStatus.Node node, NodeName source) {
-    String note = node.note().isEmpty() ? "last observed by " + source : node.note();
+    boolean healthy = node.state() == ClusterStatus.NodeState.READY && node.note().isEmpty();
+    String note = healthy ? "last observed by " + source : node.note();
     return node.with(note, node.activities());
   }
 
@@ -94,10 +92,10 @@ record NodeView(PlanningInput input) {
     return new ClusterStatus.Node(
         member.hostname(),
         Optional.of(member.address()),
-        ClusterStatus.NodeState.UNMANAGED,
         input.isRemoved(member.hostname())
-            ? "being removed from the swarm"
-            : "unmanaged: in the swarm but not in cluster.yml",
+            ? ClusterStatus.NodeState.REMOVING
+            : ClusterStatus.NodeState.UNMANAGED,
+        "",
         Optional.of(member.role()),
         Optional.of(member.availability()),
         labels(member),
@@ -163,68 +161,40 @@ record NodeView(PlanningInput input) {
   }
 
   private static ClusterStatus.Activity toActivity(AgentJob job) {
-    return new ClusterStatus.Activity(job.step().description(), job.runningFor());
+    return new ClusterStatus.Activity(job.step().description(), job.runningFor().toSeconds());
   }
 
-  /** Returns the facts of one node in display order. */
-  List<NodeDetails.Fact> facts(NodeName node) {
-    List<NodeDetails.Fact> facts = new ArrayList<>();
-    input.status(node).ifPresent(status -> addFacts(facts, status));
-    return facts;
+  /** Returns empty if the node is unreachable. */
+  Optional<NodeDetails.Facts> facts(NodeName node) {
+    return input
+        .status(node)
+        .map(
+            status ->
+                new NodeDetails.Facts(
+                    status.swarm(),
+                    status.pool().map(pool -> pool.peers().size()),
+                    status.bricks().map(NodeView::bricks),
+                    status.mounts().map(this::mounts),
+                    status.machine().ifKnown().map(MachineView::of),
+                    status.host().flatMap(HostStatus::unmounted),
+                    status.networks().map(networks -> List.copyOf(networks.keySet()))));
   }
 
-  private void addFacts(List<NodeDetails.Fact> facts, NodeStatus status) {
-    facts.add(fact("swarm", status.swarm().ifKnown().map(NodeView::swarm), status.swarm()));
-    facts.add(
-        fact(
-            "gluster peers",
-            status.pool().ifKnown().map(pool -> pool.peers().size() + ""),
-            status.pool()));
-    facts.add(fact("bricks", status.bricks().ifKnown().map(NodeView::bricks), status.bricks()));
-    facts.add(fact("mounts", status.mounts().ifKnown().map(this::mounts), status.mounts()));
-    status.machine().ifKnown().ifPresent(machine -> facts.addAll(MachineView.facts(machine)));
-    Fact<SortedSet<HostPath>> unmounted = status.host().flatMap(HostStatus::unmounted);
-    facts.add(
-        fact("unmounted disks", unmounted.ifKnown().map(NameListFormatter::format), unmounted));
-    facts.add(
-        fact(
-            "local networks",
-            status
-                .networks()
-                .ifKnown()
-                .map(networks -> NameListFormatter.format(networks.keySet())),
-            status.networks()));
-  }
-
-  private static NodeDetails.Fact fact(String name, Optional<String> text, Fact<?> fact) {
-    String unknown = fact instanceof Fact.Unknown<?>(String reason) ? reason : "";
-    return new NodeDetails.Fact(name, text.orElse("unknown: " + unknown));
-  }
-
-  private static String swarm(SwarmMembership membership) {
-    return switch (membership) {
-      case SwarmMembership.Inactive _ -> "not in a swarm";
-      case SwarmMembership.Member(var id, var role, var swarm, _) ->
-          role.name().toLowerCase(Locale.ROOT) + ", node ID " + id;
-      case SwarmMembership.Pending(String reason) -> "join pending: " + reason;
-      case SwarmMembership.ClockSkew(String reason) -> "clock was wrong: " + reason;
-      case SwarmMembership.RolledBack(var id, String reason) ->
-          "manager, node ID " + id + ", lost swarm data that it had already saved: " + reason;
-    };
-  }
-
-  private static String bricks(SortedMap<VolumeName, BrickRootContent> roots) {
-    StringJoiner all = new StringJoiner(", ").setEmptyValue("none");
+  private static List<NodeDetails.Brick> bricks(SortedMap<VolumeName, BrickRootContent> roots) {
+    List<NodeDetails.Brick> all = new ArrayList<>();
     roots.forEach(
         (volume, root) ->
-            root.bricks().keySet().forEach(number -> all.add(volume + " brick." + number)));
-    return all.toString();
+            root.bricks()
+                .keySet()
+                .forEach(number -> all.add(new NodeDetails.Brick(volume, number))));
+    return all;
   }
 
-  private String mounts(SortedMap<HostPath, MountStatus> mounts) {
+  private List<NodeDetails.Mount> mounts(SortedMap<HostPath, MountStatus> mounts) {
     VolumeView volumes = new VolumeView(input);
-    StringJoiner all = new StringJoiner(", ").setEmptyValue("none");
-    mounts.forEach((path, mount) -> all.add(path + " " + volumes.state(path, mount)));
-    return all.toString();
+    List<NodeDetails.Mount> all = new ArrayList<>();
+    mounts.forEach(
+        (path, mount) -> all.add(new NodeDetails.Mount(path, volumes.state(path, mount))));
+    return all;
   }
 }

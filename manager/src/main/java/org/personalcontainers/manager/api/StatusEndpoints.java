@@ -14,12 +14,15 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NetworkList;
 import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
+import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
 
@@ -110,7 +113,25 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
             ? Optional.of(name)
             : Optional.empty();
     return new ApprovalList.Approval(
-        requested.approval(), node, requested.step().description(), state);
+        requested.approval(),
+        node,
+        affectedNodes(requested.step()),
+        requested.step().description(),
+        state);
+  }
+
+  private static List<NodeName> affectedNodes(Step step) {
+    if (step.target() instanceof StepTarget.OnNode(NodeName node)) {
+      return List.of(node);
+    }
+    return switch (step) {
+      case WriteLedger(LedgerEntry.SwarmMoved moved) -> List.of(moved.from(), moved.to());
+      case WriteLedger(LedgerEntry.SwarmAbandoned abandoned) -> List.of(abandoned.to());
+      case WriteLedger(LedgerEntry.PeerReplaced peer) -> List.of(peer.node());
+      case WriteLedger(LedgerEntry.DirectoryReplaced directory) ->
+          Stream.of(directory.lost().node(), directory.replacement().node()).distinct().toList();
+      default -> List.of();
+    };
   }
 
   private ApprovalList.Approval approve(ApiRequest apiRequest) throws InterruptedException {

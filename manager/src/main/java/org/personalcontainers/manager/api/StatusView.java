@@ -3,7 +3,6 @@ package org.personalcontainers.manager.api;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,7 +41,9 @@ record StatusView(ClusterAccess cluster, NodeName self) {
             new ManagerView(cluster, self).all(),
             snapshot
                 .cached()
-                .map(cached -> new ClusterStatus.CacheInfo(cached.source(), cached.age())),
+                .map(
+                    cached ->
+                        new ClusterStatus.CacheInfo(cached.source(), cached.age().toSeconds())),
             nodes,
             next,
             waiting);
@@ -124,7 +125,7 @@ record StatusView(ClusterAccess cluster, NodeName self) {
   private static String withoutVolatileFields(ClusterStatus status) {
     return with(
             "",
-            status.cached().map(cached -> new ClusterStatus.CacheInfo(cached.by(), Duration.ZERO)),
+            status.cached().map(cached -> new ClusterStatus.CacheInfo(cached.by(), 0)),
             status.nodes().stream().map(StatusView::withoutVolatileFields).toList(),
             status.waiting().stream().map(RaftMemberWarnings::withoutReason).toList(),
             status)
@@ -135,9 +136,7 @@ record StatusView(ClusterAccess cluster, NodeName self) {
   private static ClusterStatus.Node withoutVolatileFields(ClusterStatus.Node node) {
     return node.with(
         node.state() == ClusterStatus.NodeState.UNREACHABLE ? "" : node.note(),
-        node.activities().stream()
-            .map(job -> new ClusterStatus.Activity(job.text(), Duration.ZERO))
-            .toList());
+        node.activities().stream().map(job -> new ClusterStatus.Activity(job.text(), 0)).toList());
   }
 
   private static String hash(String text) {

@@ -1,9 +1,10 @@
 package org.personalcontainers.manager.api;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.api.VolumeList.BrickState;
+import org.personalcontainers.core.api.VolumeList.MountState;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -30,23 +31,26 @@ record VolumeView(PlanningInput input) {
     Optional<GlusterVolume> observed = input.volume(volume.name());
     return new VolumeList.Volume(
         volume.name(),
-        kind(volume, observed),
+        replication(volume, observed),
         volume.mount(),
         state(volume, observed),
-        heals(observed),
+        observed.map(GlusterVolume::pendingHeals),
         observed.map(this::bricks).orElseGet(() -> recordedBricks(volume.name())),
         mounts(volume));
   }
 
   /** Describes the observed layout, or the layout in the spec if the volume is not observed. */
-  private String kind(VolumeSpec volume, Optional<GlusterVolume> observed) {
+  private Optional<VolumeList.Replication> replication(
+      VolumeSpec volume, Optional<GlusterVolume> observed) {
     if (isLocal(volume.name())) {
-      return "local (not replicated)";
+      return Optional.empty();
     }
     int arbiters = volume.arbiter().isPresent() ? 1 : 0;
     return observed
-        .map(found -> replica(found.replicas() - found.arbiters(), found.arbiters()))
-        .orElseGet(() -> replica(volume.replicas(), arbiters));
+        .map(
+            found ->
+                new VolumeList.Replication(found.replicas() - found.arbiters(), found.arbiters()))
+        .or(() -> Optional.of(new VolumeList.Replication(volume.replicas(), arbiters)));
   }
 
   /**
@@ -59,29 +63,20 @@ record VolumeView(PlanningInput input) {
         .orElseGet(() -> input.spec().storage().driver() == StorageSpec.Driver.LOCAL);
   }
 
-  private static String replica(int replicas, int arbiters) {
-    return "replica " + replicas + (arbiters == 0 ? "" : " + arbiter");
-  }
-
-  private String state(VolumeSpec volume, Optional<GlusterVolume> observed) {
+  private VolumeList.State state(VolumeSpec volume, Optional<GlusterVolume> observed) {
+    boolean recorded = volumeRecord(volume.name()).isPresent();
     if (isLocal(volume.name())) {
-      return volumeRecord(volume.name()).isPresent() ? "local" : "pending";
+      return recorded ? VolumeList.State.LOCAL : VolumeList.State.PENDING;
     }
     return observed
-        .map(found -> found.state().name().toLowerCase(Locale.ROOT))
-        .orElseGet(() -> volumeRecord(volume.name()).isEmpty() ? "pending" : "unknown");
-  }
-
-  private static String heals(Optional<GlusterVolume> observed) {
-    return observed
-        .map(GlusterVolume::pendingHeals)
         .map(
-            heals ->
-                switch (heals) {
-                  case Fact.Known<Integer>(Integer count) -> count + " pending";
-                  case Fact.Unknown<Integer>(String reason) -> "unknown: " + reason;
+            found ->
+                switch (found.state()) {
+                  case CREATED -> VolumeList.State.CREATED;
+                  case STARTED -> VolumeList.State.STARTED;
+                  case STOPPED -> VolumeList.State.STOPPED;
                 })
-        .orElse("");
+        .orElse(recorded ? VolumeList.State.UNKNOWN : VolumeList.State.PENDING);
   }
 
   private List<VolumeList.Brick> bricks(GlusterVolume volume) {
@@ -90,7 +85,13 @@ record VolumeView(PlanningInput input) {
 
   private VolumeList.Brick brick(Brick brick) {
     return new VolumeList.Brick(
-        node(brick.host()), brick.path(), brick.state().name().toLowerCase(Locale.ROOT));
+        node(brick.host()),
+        brick.path(),
+        switch (brick.state()) {
+          case ONLINE -> BrickState.ONLINE;
+          case OFFLINE -> BrickState.OFFLINE;
+          case UNKNOWN -> BrickState.UNKNOWN;
+        });
   }
 
   private NodeName node(PeerId peer) {
@@ -107,15 +108,15 @@ record VolumeView(PlanningInput input) {
 
   private static List<VolumeList.Brick> recordedBricks(VolumeRecord volumeRecord) {
     return switch (volumeRecord) {
-      case VolumeRecord.Pending(List<BrickLocation> bricks) -> bricks(bricks, "pending");
+      case VolumeRecord.Pending(List<BrickLocation> bricks) -> bricks(bricks, BrickState.PENDING);
       case VolumeRecord.Created(var id, List<BrickLocation> bricks, var replacement) ->
-          bricks(bricks, "unknown");
+          bricks(bricks, BrickState.UNKNOWN);
       case VolumeRecord.Local(var pending, var created) ->
-          bricks(List.copyOf(created.values()), "created");
+          bricks(List.copyOf(created.values()), BrickState.CREATED);
     };
   }
 
-  private static List<VolumeList.Brick> bricks(List<BrickLocation> locations, String state) {
+  private static List<VolumeList.Brick> bricks(List<BrickLocation> locations, BrickState state) {
     return locations.stream()
         .map(location -> new VolumeList.Brick(location.node(), location.path(), state))
         .toList();
@@ -126,36 +127,41 @@ record VolumeView(PlanningInput input) {
   }
 
   private List<VolumeList.NodeMount> mounts(VolumeSpec volume) {
-    return input.spec().nodes().keySet().stream()
-        .map(node -> new VolumeList.NodeMount(node, mountState(node, volume)))
-        .toList();
+    return input.spec().nodes().keySet().stream().map(node -> mount(node, volume.mount())).toList();
   }
 
-  private String mountState(NodeName node, VolumeSpec volume) {
-    return input
-        .status(node)
-        .map(NodeStatus::mounts)
-        .map(
-            mounts ->
-                switch (mounts) {
-                  case Fact.Known<?> known ->
-                      mounts
-                          .ifKnown()
-                          .flatMap(all -> Optional.ofNullable(all.get(volume.mount())))
-                          .map(mount -> state(volume.mount(), mount))
-                          .orElse("not mounted");
-                  case Fact.Unknown<?>(String reason) -> "unknown: " + reason;
-                })
-        .orElse("unreachable");
-  }
-
-  String state(HostPath mountPoint, MountStatus mount) {
-    if (mount.health() != MountStatus.Health.RESPONSIVE) {
-      return mount.health().name().toLowerCase(Locale.ROOT);
+  private VolumeList.NodeMount mount(NodeName node, HostPath mountPoint) {
+    Optional<NodeStatus> status = input.status(node);
+    if (status.isEmpty()) {
+      return new VolumeList.NodeMount(node, MountState.UNREACHABLE, Optional.empty());
     }
-    return mount.tree() == MountStatus.Tree.INCOMPLETE && needsDirectoryTree(mountPoint)
-        ? "mounted, directories pending"
-        : "mounted";
+    Fact<MountState> state =
+        status
+            .get()
+            .mounts()
+            .map(
+                all ->
+                    Optional.ofNullable(all.get(mountPoint))
+                        .map(mount -> state(mountPoint, mount))
+                        .orElse(MountState.NOT_MOUNTED));
+    return switch (state) {
+      case Fact.Known<MountState>(MountState known) ->
+          new VolumeList.NodeMount(node, known, Optional.empty());
+      case Fact.Unknown<MountState>(String reason) ->
+          new VolumeList.NodeMount(node, MountState.UNKNOWN, Optional.of(reason));
+    };
+  }
+
+  MountState state(HostPath mountPoint, MountStatus mount) {
+    return switch (mount.health()) {
+      case SLOW -> MountState.SLOW;
+      case DISCONNECTED -> MountState.DISCONNECTED;
+      case DEAD -> MountState.DEAD;
+      case RESPONSIVE ->
+          mount.tree() == MountStatus.Tree.INCOMPLETE && needsDirectoryTree(mountPoint)
+              ? MountState.DIRECTORIES_PENDING
+              : MountState.MOUNTED;
+    };
   }
 
   private boolean needsDirectoryTree(HostPath mountPoint) {

@@ -46,7 +46,8 @@ import org.personalcontainers.transport.join.Nonce;
 public final class Bootstrapper {
   /** The lifetime of the join key used for bootstrap starts at bootstrap. */
   private static final JoinKeyList.CreateRequest DEFAULT_KEY_OPTIONS =
-      new JoinKeyList.CreateRequest(Optional.of(Duration.ofHours(24)), Optional.empty());
+      new JoinKeyList.CreateRequest(
+          Optional.of(Duration.ofHours(24).toSeconds()), Optional.empty());
 
   private static final String MANAGER_LANE = "manager";
 

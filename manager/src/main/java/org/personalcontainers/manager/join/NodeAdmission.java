@@ -148,11 +148,14 @@ public final class NodeAdmission {
               ? pending(
                   candidate,
                   nodeKey,
+                  NodeList.Cause.NODE_KEY_REVOKED,
                   "the node was removed or replaced and still uses its revoked key")
               : commitAdmission(state, candidate, nodeKey, Optional.of(key), "join");
       case REVOKED -> reject(state, AdmitNodeChange.REVOKED);
-      case EXPIRED -> pending(candidate, nodeKey, AdmitNodeChange.EXPIRED);
-      case EXHAUSTED -> pending(candidate, nodeKey, AdmitNodeChange.USED_UP);
+      case EXPIRED ->
+          pending(candidate, nodeKey, NodeList.Cause.JOIN_KEY_EXPIRED, AdmitNodeChange.EXPIRED);
+      case EXHAUSTED ->
+          pending(candidate, nodeKey, NodeList.Cause.JOIN_KEY_EXHAUSTED, AdmitNodeChange.USED_UP);
     };
   }
 
@@ -170,7 +173,7 @@ public final class NodeAdmission {
             : conflict
                 + " and is not in cluster.yml; if this machine replaces it, run: pcctl node rm "
                 + name;
-    pending.put(candidate, nodeKey, reason);
+    pending.put(candidate, nodeKey, NodeList.Cause.NAME_CONFLICT, reason);
     return reject(state, reason);
   }
 
@@ -201,7 +204,7 @@ public final class NodeAdmission {
       case CommitResult.Committed _ ->
           admitted(state, AdmissionRecord.of(store.documents(), candidate.name()).orElseThrow());
       case CommitResult.Rejected(String reason) -> {
-        pending.put(candidate, nodeKey, reason);
+        pending.put(candidate, nodeKey, NodeList.Cause.REJECTED, reason);
         yield reject(state, reason);
       }
       case CommitResult.Unknown(String reason) ->
@@ -209,9 +212,10 @@ public final class NodeAdmission {
     };
   }
 
-  private JoinDecision pending(JoiningNode candidate, NodePublicKey nodeKey, String reason)
+  private JoinDecision pending(
+      JoiningNode candidate, NodePublicKey nodeKey, NodeList.Cause cause, String reason)
       throws InterruptedException {
-    pending.put(candidate, nodeKey, reason);
+    pending.put(candidate, nodeKey, cause, reason);
     awaitAdmission(candidate.name());
     Optional<AdmissionRecord> record = AdmissionRecord.of(store.documents(), candidate.name());
     Optional<ClusterState> state = store.state();

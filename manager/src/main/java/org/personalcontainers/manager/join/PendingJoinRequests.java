@@ -22,19 +22,25 @@ final class PendingJoinRequests {
   private final Map<KeyFingerprint, Request> requests = new LinkedHashMap<>();
 
   record Request(
-      JoiningNode candidate, NodePublicKey key, String reason, long since, long lastSeen) {}
+      JoiningNode candidate,
+      NodePublicKey key,
+      NodeList.Cause cause,
+      String reason,
+      long since,
+      long lastSeen) {}
 
   PendingJoinRequests(LongSupplier nanos) {
     this.nanos = nanos;
   }
 
-  synchronized void put(JoiningNode candidate, NodePublicKey key, String reason) {
+  synchronized void put(
+      JoiningNode candidate, NodePublicKey key, NodeList.Cause cause, String reason) {
     removeExpired();
     long now = nanos.getAsLong();
     Optional<Request> before = Optional.ofNullable(requests.get(key.fingerprint()));
     if (before.isPresent() || requests.size() < MAX_REQUESTS) {
       long since = before.map(Request::since).orElse(now);
-      requests.put(key.fingerprint(), new Request(candidate, key, reason, since, now));
+      requests.put(key.fingerprint(), new Request(candidate, key, cause, reason, since, now));
     }
   }
 
@@ -63,8 +69,9 @@ final class PendingJoinRequests {
               request.candidate().name(),
               request.candidate().address(),
               request.key().fingerprint().value(),
+              request.cause(),
               request.reason(),
-              Duration.ofNanos(nanos.getAsLong() - request.since())));
+              Duration.ofNanos(nanos.getAsLong() - request.since()).toSeconds()));
     }
     return pending;
   }

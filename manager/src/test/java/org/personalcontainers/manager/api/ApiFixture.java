@@ -112,8 +112,9 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
             new NodeName("pi9"),
             new IpAddress("192.0.2.19"),
             "ab".repeat(32),
+            NodeList.Cause.JOIN_KEY_EXPIRED,
             "the join key has expired",
-            Duration.ofMinutes(3)));
+            180));
   }
 
   @Override
@@ -137,13 +138,16 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
     return new JoinKeyList(
         List.of(
             new JoinKeyList.Key(
-                KEY, JoinKeyList.State.ACTIVE, Optional.of(Duration.ofHours(23)), Optional.of(2))));
+                KEY,
+                JoinKeyList.State.ACTIVE,
+                Optional.of(Duration.ofHours(23).toSeconds()),
+                Optional.of(2))));
   }
 
   @Override
   public CreateResult create(JoinKeyList.CreateRequest request, String actor) {
     JoinKeyList.Key key =
-        new JoinKeyList.Key(KEY, JoinKeyList.State.ACTIVE, request.ttl(), request.uses());
+        new JoinKeyList.Key(KEY, JoinKeyList.State.ACTIVE, request.ttlSeconds(), request.uses());
     return new CreateResult.Created(new JoinKeyList.Created(key, "pc-made-for-" + actor));
   }
 

@@ -55,21 +55,13 @@ class MachineViewTest {
         Optional.of(new TreeSet<>(Stream.of(nameServers).map(IpAddress::new).toList())));
   }
 
-  private static String fact(MachineStatus machine, String name) {
-    return MachineView.facts(machine).stream()
-        .filter(fact -> fact.name().equals(name))
-        .map(NodeDetails.Fact::text)
-        .findFirst()
-        .orElseThrow();
-  }
-
   @Test
   void healthyMachineHasNoWarnings() {
     MachineStatus machine = machine(MemoryLimits.IGNORED, ClockSync.SYNCHRONIZED, 90);
     assertEquals(List.of(), MachineView.warnings(machine, SPEC));
-    assertTrue(fact(machine, "memory limits").contains("cgroup_enable=memory"));
-    assertEquals("/var/lib/docker 16384 MiB, 90 %", fact(machine, "disks"));
-    assertEquals("192.168.1.11 (eth0)", fact(machine, "addresses"));
+    assertEquals(
+        List.of(new NodeDetails.Disk(new HostPath("/var/lib/docker"), 16_384, 90)),
+        MachineView.of(machine).disks());
   }
 
   @Test
@@ -82,8 +74,6 @@ class MachineViewTest {
             "missing kernel modules macvlan, vxlan: install a kernel that provides them",
             "the clock is not synchronized: certificates may appear invalid"),
         MachineView.warnings(machine, SPEC));
-    assertEquals("enforced", fact(machine, "memory limits"));
-    assertEquals("macvlan, vxlan", fact(machine, "missing modules"));
   }
 
   @Test
@@ -104,7 +94,6 @@ class MachineViewTest {
             "the file system of /gluster/volumes/docker is read-only and the disk may be failing;"
                 + " check: dmesg"),
         MachineView.warnings(machine, SPEC));
-    assertEquals("unknown: no daemon", fact(machine, "clock"));
   }
 
   @Test
@@ -114,7 +103,7 @@ class MachineViewTest {
     assertTrue(
         warnings.contains("all name servers (192.168.1.12, 192.168.1.209) are inside this cluster"),
         warnings);
-    assertEquals("192.168.1.12, 192.168.1.209", fact(machine, "name servers"));
+
     assertEquals(
         List.of(), MachineView.warnings(withNameServers("192.168.1.12", "192.168.1.1"), SPEC));
     assertEquals(List.of(), MachineView.warnings(withNameServers(), SPEC));

@@ -198,13 +198,13 @@ class ManagerApiTest {
   @ParameterizedTest
   @CsvSource({
     "GET, /v1/nothing, 404",
-    "DELETE, /v1/spec, 404",
+    "DELETE, /v1/spec, 405",
     "GET, /v1/nodes/pi7, 404",
     "GET, /v1/nodes/Pi_7, 400",
     "PUT, /v1/spec, 400",
     "GET, /v1/history/x, 400",
     "GET, /v1/history/99, 404",
-    "GET, /v1/history/-1, 404",
+    "GET, /v1/history/-1, 400",
     "DELETE, /v1/keys/beefbeefbeefbeef, 404",
     "POST, /v1/nodes/pi8/admit, 404",
     "POST, /v1/nodes/pi9/admit, 204",

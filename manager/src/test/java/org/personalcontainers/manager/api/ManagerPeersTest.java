@@ -172,8 +172,7 @@ class ManagerPeersTest {
         ApiFixture.PI1,
         PI2);
     ClusterStatus status = status();
-    assertEquals(
-        Optional.of(new ClusterStatus.CacheInfo(PI2, Duration.ofSeconds(7))), status.cached());
+    assertEquals(Optional.of(new ClusterStatus.CacheInfo(PI2, 7)), status.cached());
     assertEquals(
         ClusterStatus.State.RECONCILING,
         status.state(),

@@ -2,7 +2,6 @@ package org.personalcontainers.manager.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -28,7 +27,7 @@ class StuckStepsTest {
       new StuckSteps(Map.of(), Map.of(INIT, new StepResult.Retry("still starting")));
 
   private static ClusterStatus.Activity running(NodeStep step) {
-    return new ClusterStatus.Activity(step.description(), Duration.ZERO);
+    return new ClusterStatus.Activity(step.description(), 0);
   }
 
   @Test

@@ -1,16 +1,19 @@
 package org.personalcontainers.manager.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.core.api.VolumeList.MountState.MOUNTED;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.NodeDetails;
 import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.Fact;
 
 class VolumeViewTest {
   /** The volume docker was created with two nodes, and the volume shared was added later. */
@@ -19,13 +22,14 @@ class VolumeViewTest {
   /** In some scenarios the spec has a layout that cannot be applied yet. */
   @ParameterizedTest
   @CsvSource({
-    "nothing-to-do, replica 3",
-    "arbiter-removed-from-spec, replica 2 + arbiter",
-    "arbiter-added-to-spec, replica 3",
-    GROWN + ", 'local (not replicated)'"
+    "nothing-to-do, 3, 0",
+    "arbiter-removed-from-spec, 2, 1",
+    "arbiter-added-to-spec, 3, 0"
   })
-  void kindShowsActualLayoutInsteadOfSpec(String folder, String kind) {
-    assertEquals(kind, volumes(folder).getFirst().kind());
+  void reportsActualLayoutInsteadOfSpec(String folder, int replicas, int arbiters) {
+    assertEquals(
+        Optional.of(new VolumeList.Replication(replicas, arbiters)),
+        volumes(folder).getFirst().replication());
   }
 
   private static List<VolumeList.Volume> volumes(String folder) {
@@ -39,7 +43,8 @@ class VolumeViewTest {
   /** Gluster does not know the volume, which is expected. */
   @Test
   void localVolumeStaysLocalWhenSpecSaysReplicated() {
-    assertEquals("local", volumes(GROWN).getFirst().state());
+    assertEquals(VolumeList.State.LOCAL, volumes(GROWN).getFirst().state());
+    assertEquals(Optional.empty(), volumes(GROWN).getFirst().replication());
   }
 
   /**
@@ -49,10 +54,12 @@ class VolumeViewTest {
   void volumeWithoutDirectoryTreeIsShownAsMounted() {
     VolumeList.Volume shared = volumes(GROWN).getLast();
     assertEquals(
-        List.of("mounted", "mounted", "mounted"),
+        List.of(MOUNTED, MOUNTED, MOUNTED),
         shared.mounts().stream().map(VolumeList.NodeMount::state).toList());
-    List<NodeDetails.Fact> facts = new NodeView(planningInput(GROWN)).facts(new NodeName("pi3"));
-    assertTrue(
-        facts.contains(new NodeDetails.Fact("mounts", "/srv/shared mounted")), facts.toString());
+    NodeDetails.Facts facts =
+        new NodeView(planningInput(GROWN)).facts(new NodeName("pi3")).orElseThrow();
+    assertEquals(
+        Fact.known(List.of(new NodeDetails.Mount(new HostPath("/srv/shared"), MOUNTED))),
+        facts.mounts());
   }
 }

@@ -51,7 +51,8 @@ class JoinKeyRepositoryTest {
     AtomicReference<Instant> now = new AtomicReference<>(JoinKeyRecord.BUILD_DATE);
     JoinKeyRepository full = new JoinKeyRepository(store, now::get, new SecureRandom());
     JoinKeyId expired =
-        create(full, new JoinKeyList.CreateRequest(Optional.of(HOUR), Optional.empty()));
+        create(
+            full, new JoinKeyList.CreateRequest(Optional.of(HOUR.toSeconds()), Optional.empty()));
     JoinKeyId usedUp =
         create(full, new JoinKeyList.CreateRequest(Optional.empty(), Optional.of(0)));
     JoinKeyId revoked = create(full, UNLIMITED);

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinKey;
@@ -96,6 +97,7 @@ class NodeAdmissionTest extends AdmissionFixture {
       Thread.onSpinWait();
     }
     assertEquals(pi4.key().fingerprint().value(), longPolling.pending().getFirst().fingerprint());
+    assertEquals(NodeList.Cause.JOIN_KEY_EXPIRED, longPolling.pending().getFirst().cause());
     assertEquals("the join key has expired", longPolling.pending().getFirst().reason());
     assertEquals(
         new NodeAdmission.Result.NoJoinRequest(),

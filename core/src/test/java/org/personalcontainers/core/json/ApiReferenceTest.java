@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.api;
+package org.personalcontainers.core.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -20,6 +20,11 @@ class ApiReferenceTest {
   void referenceListsAllEndpoints() throws IOException {
     String page = Files.readString(PAGE);
     assertCurrent(PAGE, page.substring(0, page.indexOf(MARKER) + MARKER.length()) + table());
+  }
+
+  @Test
+  void openApiDocumentIsCurrent() throws IOException, IllegalAccessException {
+    assertCurrent(Path.of("../docs/reference/openapi.json"), OpenApiGenerator.generate());
   }
 
   private static void assertCurrent(Path file, String expected) throws IOException {
