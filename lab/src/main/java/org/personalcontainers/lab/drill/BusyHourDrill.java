@@ -47,13 +47,13 @@ final class BusyHourDrill implements Drill {
     context.awaitHealthy(System.nanoTime(), "after a busy hour");
   }
 
-  private static void startLoad(RealNode node) {
+  static void startLoad(RealNode node) {
     start(node, "drill-watch", WATCH);
     start(node, "drill-compute", COMPUTE);
     start(node, "drill-write", WRITE);
   }
 
-  private static void start(RealNode node, String unit, String script) {
+  static void start(RealNode node, String unit, String script) {
     node.output("systemd-run", "-q", "--collect", "--unit", unit, "sh", "-c", script);
   }
 
@@ -79,7 +79,7 @@ final class BusyHourDrill implements Drill {
         .count();
   }
 
-  private static void stopLoad(RealNode node) {
+  static void stopLoad(RealNode node) {
     UNITS.forEach(unit -> node.run("systemctl", "stop", unit));
     node.run("rm", "-f", "/root/drill-load");
   }

@@ -19,10 +19,13 @@ import org.personalcontainers.lab.real.RealNode;
  */
 final class LeaderPartitionDrill implements Drill {
   private static final int PARTITIONS = 3;
-  private static final double TARGET_SECONDS = 5;
+  private static final double ELECTION_SECONDS = 10;
+
+  /** The first plan follows the election after one lease. */
+  private static final double TARGET_SECONDS = 13;
 
   /** Allows for one additional election. */
-  private static final double MAX_SECONDS = 7;
+  private static final double MAX_SECONDS = 21;
 
   /** A manager that kept reconciling would have observed and planned within this time. */
   private static final Duration ISOLATION_TIME = Duration.ofSeconds(15);
@@ -31,7 +34,7 @@ final class LeaderPartitionDrill implements Drill {
 
   /**
    * The seconds from each partition until the new leader had a plan. A split vote can happen by
-   * chance and adds up to two seconds.
+   * chance and adds up to eight seconds.
    */
   record FailoverTimes(List<Double> seconds) {
     FailoverTimes {
@@ -115,7 +118,7 @@ final class LeaderPartitionDrill implements Drill {
     specWriter.stop();
     context.log("  " + specWriter.assertNoneLost());
     context.awaitHealthy(startNanos, "leader disconnected and reconnected");
-    assertWithin(TARGET_SECONDS, "new leader elected", electedAfter);
+    assertWithin(ELECTION_SECONDS, "new leader elected", electedAfter);
     return plannedAfter;
   }
 
@@ -156,7 +159,7 @@ final class LeaderPartitionDrill implements Drill {
         "a leader other than " + oldLeader,
         () -> others.stream().anyMatch(node -> ManagerProbe.metric(node, "is_leader") == 1));
     double electedAfter = DrillContext.secondsSince(startNanos);
-    report(context, "  new leader elected", electedAfter);
+    report(context, "  new leader elected", electedAfter, ELECTION_SECONDS);
     return electedAfter;
   }
 
@@ -168,14 +171,14 @@ final class LeaderPartitionDrill implements Drill {
         "the new leader to observe the nodes",
         () -> others.stream().anyMatch(node -> hasOwnObservations(node, oldLeader)));
     double plannedAfter = DrillContext.secondsSince(startNanos);
-    report(context, "  new leader has its first plan", plannedAfter);
+    report(context, "  new leader has its first plan", plannedAfter, TARGET_SECONDS);
     return plannedAfter;
   }
 
-  private static void report(DrillContext context, String description, double seconds) {
+  private static void report(
+      DrillContext context, String description, double seconds, double target) {
     context.log(
-        String.format(
-            Locale.ROOT, "%s: after %.1f s (target %.1f)", description, seconds, TARGET_SECONDS));
+        String.format(Locale.ROOT, "%s: after %.1f s (target %.1f)", description, seconds, target));
   }
 
   private static boolean isAnother(Optional<NodeName> leader, NodeName oldLeader) {

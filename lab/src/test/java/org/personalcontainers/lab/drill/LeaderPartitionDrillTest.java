@@ -10,17 +10,17 @@ import org.personalcontainers.lab.real.LabException;
 class LeaderPartitionDrillTest {
   @Test
   void allowsOneSlowFailover() {
-    new LeaderPartitionDrill.FailoverTimes(List.of(6.9, 4.9, 3.0)).assertWithinTargets();
+    new LeaderPartitionDrill.FailoverTimes(List.of(20.9, 12.9, 3.0)).assertWithinTargets();
   }
 
   @Test
   void rejectsFailoverAboveLimit() {
-    assertTrue(failureMessage(3.0, 7.1, 3.0).contains("slowest failover completed after 7.10 s"));
+    assertTrue(failureMessage(3.0, 21.1, 3.0).contains("slowest failover completed after 21.10 s"));
   }
 
   @Test
   void rejectsMedianAboveTarget() {
-    assertTrue(failureMessage(5.1, 3.0, 6.0).contains("median failover completed after 5.10 s"));
+    assertTrue(failureMessage(13.1, 3.0, 14.0).contains("median failover completed after 13.10 s"));
   }
 
   private static String failureMessage(double first, double second, double third) {

@@ -24,7 +24,7 @@ public record ReconcileTiming(
     long retryDelay,
     long maxStuckBackoff) {
   /** How long after its last quorum round a leader can dispatch steps. */
-  public static final long LEASE_MILLIS = 2_000;
+  public static final long LEASE_MILLIS = 4_000;
 
   /** Events within this interval wake the loop only once. */
   static final long DEBOUNCE_MILLIS = 100;

@@ -33,6 +33,7 @@ import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.metrics.ManagerMetrics;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
+import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -98,6 +99,7 @@ public final class Manager implements AutoCloseable {
             new RaftStoreFactory(
                 paths,
                 self,
+                RaftSettings.Timing.DEFAULT,
                 fatalHandler,
                 () -> eventLog.recordLocal(EventType.DISK_ROLLBACK, DISK_ROLLBACK_MESSAGE)),
             self,

@@ -38,6 +38,7 @@ final class RaftStoreFactory {
 
   private final ManagerPaths paths;
   private final ManagerIdentity identity;
+  private final RaftSettings.Timing timing;
   private final FatalErrorHandler fatalHandler;
   private final Runnable onDiskRollback;
   private final EncryptionKeyring keyring;
@@ -57,11 +58,13 @@ final class RaftStoreFactory {
   RaftStoreFactory(
       ManagerPaths paths,
       ManagerIdentity identity,
+      RaftSettings.Timing timing,
       FatalErrorHandler fatalHandler,
       Runnable onDiskRollback)
       throws IOException {
     this.paths = paths;
     this.identity = identity;
+    this.timing = timing;
     this.fatalHandler = fatalHandler;
     this.onDiskRollback = onDiskRollback;
     this.keyring = EncryptionKeyring.load(paths.keyringFile());
@@ -197,7 +200,8 @@ final class RaftStoreFactory {
 
   private RaftSettings settings(RaftGroupFile groupFile) {
     MemberAddress address = new MemberAddress(groupFile.address().value(), groupFile.port());
-    return RaftSettings.of(identity.member(), address, paths.raftDirectory());
+    return new RaftSettings(
+        identity.member(), address, paths.raftDirectory(), timing, RaftSettings.DiskLimits.DEFAULT);
   }
 
   private TlsRaftTransport openTransport() throws IOException {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -55,6 +56,7 @@ import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -66,6 +68,13 @@ import org.personalcontainers.transport.identity.RemotePeer;
 
 /** Runs three managers in one process, with real stores, real TLS and stub agents. */
 final class ClusterGrowthTest {
+  private static final RaftSettings.Timing FAST_ELECTIONS =
+      new RaftSettings.Timing(
+          Duration.ofSeconds(1),
+          Duration.ofMillis(330),
+          Duration.ofSeconds(1),
+          Duration.ofSeconds(8));
+
   private static final int NODES = 3;
   private static final NodeName PI1 = new NodeName("pi1");
 
@@ -118,7 +127,7 @@ final class ClusterGrowthTest {
     ManagerIdentity identity = ManagerIdentity.loadOrCreate(node, paths.identityDirectory());
     ClusterLifecycle lifecycle =
         new ClusterLifecycle(
-            new RaftStoreFactory(paths, identity, (event, cause) -> {}, () -> {}),
+            new RaftStoreFactory(paths, identity, FAST_ELECTIONS, (event, cause) -> {}, () -> {}),
             identity,
             opened -> {
               stores.put(node, opened.store());

@@ -14,6 +14,7 @@ import org.personalcontainers.manager.api.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.reconciler.Stopwatch;
+import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -60,7 +61,8 @@ final class SingleManagerFixture {
   }
 
   RaftStoreFactory storeFactory(ManagerIdentity identity) throws IOException {
-    return new RaftStoreFactory(paths, identity, (message, cause) -> {}, () -> {});
+    return new RaftStoreFactory(
+        paths, identity, RaftSettings.Timing.DEFAULT, (message, cause) -> {}, () -> {});
   }
 
   /** Starts the manager from the data on disk. */

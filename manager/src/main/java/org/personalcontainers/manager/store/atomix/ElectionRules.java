@@ -94,16 +94,12 @@ record ElectionRules(
                 response instanceof PollResponse poll
                         && (isRecovering()
                             || isBehindSnapshot(request.lastLogTerm(), request.lastLogIndex()))
-                    ? reject(poll)
+                    ? rejectPoll(poll.term())
                     : response);
   }
 
-  private static PollResponse reject(PollResponse response) {
-    return PollResponse.builder()
-        .withStatus(Status.OK)
-        .withTerm(response.term())
-        .withAccepted(false)
-        .build();
+  static PollResponse rejectPoll(long term) {
+    return PollResponse.builder().withStatus(Status.OK).withTerm(term).withAccepted(false).build();
   }
 
   CompletableFuture<RaftResponse> requestVote(

@@ -82,6 +82,7 @@ final class RaftNode
             dataDirectory.votes(),
             dataDirectory.snapshots(),
             dataDirectory.recovery(),
+            settings.timing().electionTimeout(),
             this);
     RaftWireProtocol protocol =
         new RaftWireProtocol(
@@ -89,16 +90,36 @@ final class RaftNode
             dataDirectory.metadata().group(),
             transport,
             interceptor,
-            followerTracker);
+            followerTracker,
+            settings.timing().electionTimeout());
     RaftServer server = buildServer(protocol);
     server.addRoleChangeListener(this::onRoleChange);
     server.addFailureListener(() -> fatal("the Raft server stopped", new IllegalStateException()));
-    raft().addLeaderElectionListener(leader -> changes.notifyListeners());
+    raft()
+        .addLeaderElectionListener(
+            leader -> {
+              endStartup(raft().getRole());
+              changes.notifyListeners();
+            });
+    if (!addressBook.others(settings.self()).isEmpty()) {
+      raft().setElectionTimeout(settings.timing().startupElectionTimeout());
+    }
     dataDirectory.exporter().start();
     CompletableFuture<?> ignored =
         new DiskRollbackCheck(raft(), dataDirectory, fatalHandler)
             .run(protocol, addressBook.others(settings.self()))
             .whenComplete((ignoredResult, error) -> bootstrapOrJoin());
+  }
+
+  /**
+   * Switches to the normal election timeout when this member follows a leader or runs for election.
+   * Until then, the short one speeds up the first election and the retries of a join.
+   */
+  private void endStartup(Role role) {
+    boolean follows = role == Role.FOLLOWER && raft().getLeader() != null;
+    if (follows || role == Role.CANDIDATE || role == Role.LEADER) {
+      raft().setElectionTimeout(settings.timing().electionTimeout());
+    }
   }
 
   /**
@@ -184,6 +205,7 @@ final class RaftNode
    */
   private void onRoleChange(Role role, long term) {
     leaderTerm = NEVER;
+    endStartup(role);
     closeFollowerLogReaders(role);
     if (role == Role.LEADER) {
       stateMachine().applyAll(raft().getCommitIndex());

@@ -1,6 +1,8 @@
 package org.personalcontainers.manager.store.atomix;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 
 /** The types of request between Raft members, with their timeouts. */
@@ -23,8 +25,9 @@ enum RaftRequestType {
     timeout = Duration.ofSeconds(seconds);
   }
 
-  Duration timeout() {
-    return timeout;
+  /** Appends and votes wait for the disk, so a stall that causes no election must not fail them. */
+  Duration timeout(Duration electionTimeout) {
+    return Collections.max(List.of(timeout, electionTimeout));
   }
 
   /**

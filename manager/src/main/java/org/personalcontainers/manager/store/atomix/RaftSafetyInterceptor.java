@@ -13,6 +13,7 @@ import io.atomix.raft.protocol.RaftRequest;
 import io.atomix.raft.protocol.RaftResponse;
 import io.atomix.raft.protocol.RaftResponse.Status;
 import io.atomix.raft.protocol.VoteRequest;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -41,6 +42,10 @@ final class RaftSafetyInterceptor {
     STEP_DOWN_FIRST,
     /** Atomix does not detect that its disk was rolled back to an older image. */
     NO_VOTE_AFTER_ROLLBACK,
+    /**
+     * Atomix lets one member that misses heartbeats depose a leader that the others still follow.
+     */
+    NO_POLL_WHILE_FOLLOWING,
     /** Atomix lets any node join. */
     ONLY_ADMITTED_JOIN,
     /** Atomix retries a rejected join without a delay. */
@@ -57,6 +62,10 @@ final class RaftSafetyInterceptor {
   private final ElectionRules electionRules;
   private final Callbacks callbacks;
   private final AtomicInteger unflushed = new AtomicInteger();
+  private final Duration electionTimeout;
+
+  /** Until this time, the leader's last heartbeat counts as recent. */
+  private volatile long followingUntil = System.nanoTime();
 
   /** The operations that the interceptor needs from its Raft node. */
   interface Callbacks {
@@ -91,8 +100,10 @@ final class RaftSafetyInterceptor {
       VoteRecord votes,
       DurableSnapshotStore snapshots,
       RollbackRecovery recovery,
+      Duration electionTimeout,
       Callbacks callbacks) {
     this.rules = Set.copyOf(rules);
+    this.electionTimeout = electionTimeout;
     electionRules = new ElectionRules(this.rules, votes, snapshots, recovery, callbacks);
     this.callbacks = callbacks;
   }
@@ -104,6 +115,8 @@ final class RaftSafetyInterceptor {
       case AppendRequest append when repeatsFirstEntry(append) -> completed(errorResponse());
       case AppendRequest append -> append(append, handler);
       case VoteRequest vote -> electionRules.handleVote(vote, handler);
+      case PollRequest _ when isFollowing() ->
+          completed(ElectionRules.rejectPoll(callbacks.term()));
       case PollRequest poll -> electionRules.handlePoll(poll, handler);
       case ConfigureRequest configure -> stepDownAndHandle(configure.term(), configure, handler);
       case InstallRequest install -> stepDownAndHandle(install.currentTerm(), install, handler);
@@ -124,6 +137,10 @@ final class RaftSafetyInterceptor {
       case JoinRequest join -> delayIfFailed(sender.apply(join));
       default -> sender.apply(request);
     };
+  }
+
+  private boolean isFollowing() {
+    return !isDisabled(Rule.NO_POLL_WHILE_FOLLOWING) && System.nanoTime() - followingUntil < 0;
   }
 
   private boolean isDisabled(Rule rule) {
@@ -156,6 +173,11 @@ final class RaftSafetyInterceptor {
    */
   private CompletableFuture<RaftResponse> append(
       AppendRequest request, Function<RaftRequest, CompletableFuture<RaftResponse>> handler) {
+    if (request.term() >= callbacks.term()) {
+      // Half the timeout, so that it has expired when the first member polls after a leader's
+      // death.
+      followingUntil = System.nanoTime() + electionTimeout.toNanos() / 2;
+    }
     boolean hasEntries = !request.entries().isEmpty();
     if (isDisabled(Rule.FLUSH_BEFORE_ACK) || (!hasEntries && unflushed.get() == 0)) {
       return handler.apply(request);

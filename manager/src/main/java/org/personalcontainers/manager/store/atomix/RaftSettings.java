@@ -2,6 +2,8 @@ package org.personalcontainers.manager.store.atomix;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 
@@ -15,15 +17,11 @@ import org.personalcontainers.manager.store.MemberId;
  */
 public record RaftSettings(
     MemberId self, MemberAddress address, Path directory, Timing timing, DiskLimits limits) {
-  public static RaftSettings of(MemberId self, MemberAddress address, Path directory) {
-    return new RaftSettings(self, address, directory, Timing.DEFAULT, DiskLimits.DEFAULT);
-  }
-
   /**
    * The Raft timeouts and intervals.
    *
    * @param electionTimeout a follower starts an election after one to two times this without a
-   *     heartbeat
+   *     heartbeat, and a leader steps down after twice this without a quorum
    * @param heartbeatInterval the interval between the leader's heartbeats
    * @param nudgeInterval how long a write or a membership change can stall before an empty write is
    *     sent after it
@@ -34,9 +32,10 @@ public record RaftSettings(
       Duration heartbeatInterval,
       Duration nudgeInterval,
       Duration requestTimeout) {
+    /** Prefers stability: containers do not need a leader, and a busy Pi stalls for seconds. */
     public static final Timing DEFAULT =
         new Timing(
-            Duration.ofSeconds(1),
+            Duration.ofSeconds(4),
             Duration.ofMillis(330),
             Duration.ofSeconds(1),
             Duration.ofSeconds(8));
@@ -46,6 +45,11 @@ public record RaftSettings(
         throw new IllegalArgumentException(
             "the election timeout must be at least two heartbeat intervals");
       }
+    }
+
+    /** Returns the election timeout of a starting member, which has no leader to protect yet. */
+    Duration startupElectionTimeout() {
+      return Collections.min(List.of(electionTimeout, Duration.ofSeconds(1)));
     }
   }
 

@@ -22,6 +22,7 @@ import io.atomix.raft.protocol.VoteRequest;
 import io.atomix.raft.protocol.VoteResponse;
 import io.atomix.utils.serializer.Serializer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,7 @@ final class RaftWireProtocol implements SessionlessProtocol {
   private final RaftSafetyInterceptor interceptor;
   private final AckTracker ackTracker = new AckTracker();
   private final FollowerTracker followerTracker;
+  private final Duration electionTimeout;
   private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
 
   RaftWireProtocol(
@@ -49,7 +51,9 @@ final class RaftWireProtocol implements SessionlessProtocol {
       String group,
       RaftTransport transport,
       RaftSafetyInterceptor interceptor,
-      FollowerTracker followerTracker) {
+      FollowerTracker followerTracker,
+      Duration electionTimeout) {
+    this.electionTimeout = electionTimeout;
     this.self = self;
     this.group = group;
     this.transport = transport;
@@ -88,7 +92,7 @@ final class RaftWireProtocol implements SessionlessProtocol {
             peer,
             RaftRequestType.LAST_ACK.subjectIn(group),
             self.toString().getBytes(StandardCharsets.UTF_8),
-            RaftRequestType.LAST_ACK.timeout())
+            RaftRequestType.LAST_ACK.timeout(electionTimeout))
         .thenApply(AckTracker.Position::decode);
   }
 
@@ -106,7 +110,7 @@ final class RaftWireProtocol implements SessionlessProtocol {
             LocalMembershipService.fromAtomix(to),
             subject.subjectIn(group),
             SERIALIZER.encode(request),
-            subject.timeout())
+            subject.timeout(electionTimeout))
         .<RaftResponse>thenApply(SERIALIZER::decode)
         .whenComplete(
             (response, error) -> {

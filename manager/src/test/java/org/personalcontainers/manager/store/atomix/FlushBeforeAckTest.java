@@ -127,6 +127,7 @@ class FlushBeforeAckTest {
         VoteRecord.open(directory.resolve("votes")),
         DurableSnapshotStore.open(directory.resolve("snapshots")),
         RollbackRecovery.open(directory),
+        RaftSettings.Timing.DEFAULT.electionTimeout(),
         callbacks);
   }
 
