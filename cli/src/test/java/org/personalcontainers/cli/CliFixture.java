@@ -23,6 +23,7 @@ public final class CliFixture implements AutoCloseable {
     this.apiFixture = apiFixture;
     Files.createDirectories(directory.resolve("home"));
     variables.put("PCCTL_RUN", directory.toString());
+    variables.put("PCCTL_NO_RETRY", "1");
     variables.put("HOME", directory.resolve("home").toString());
     this.server =
         BoundedHttpServer.unix(

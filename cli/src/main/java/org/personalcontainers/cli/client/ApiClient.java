@@ -7,13 +7,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliMessageFormatter;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.NoBody;
@@ -40,14 +43,34 @@ public final class ApiClient implements AutoCloseable {
   private static final int MAX_ERROR_BYTES = 64 * 1024;
   private static final byte[] EMPTY_BODY = new byte[0];
 
-  private final ApiTransport transport;
+  /** Covers an election with a split vote, and the new leader's first observations. */
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
-  ApiClient(ApiTransport transport) {
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+  private final ApiTransport transport;
+  private final Consumer<String> warnings;
+  private final Duration retryTimeout;
+
+  private ApiClient(ApiTransport transport, Consumer<String> warnings, Duration retryTimeout) {
     this.transport = transport;
+    this.warnings = warnings;
+    this.retryTimeout = retryTimeout;
   }
 
+  /** Creates a client that retries through an election, unless PCCTL_NO_RETRY is set. */
+  ApiClient(ApiTransport transport, CliConsole console) {
+    this(
+        transport,
+        console::warnOnce,
+        console.environment().variable("PCCTL_NO_RETRY").isPresent()
+            ? Duration.ZERO
+            : RETRY_TIMEOUT);
+  }
+
+  /** Creates a client that sends each request once. */
   ApiClient(String name, BoundedHttpClient httpClient) {
-    this(new ApiTransport.Direct(name, httpClient));
+    this(new ApiTransport.Direct(name, httpClient), _ -> {}, Duration.ZERO);
   }
 
   /** Returns the name of the server for use in messages. */
@@ -141,7 +164,39 @@ public final class ApiClient implements AutoCloseable {
         call.body()
             .map(value -> JsonCodec.of(call.endpoint().requestType()).write(value))
             .orElse(EMPTY_BODY);
-    return exchange(call.endpoint().method(), new RequestTarget(call.path(), call.query()), body);
+    RequestTarget target = new RequestTarget(call.path(), call.query());
+    boolean repeatable =
+        call.endpoint().idempotent()
+            || "true".equals(call.query().get(ApiParameters.DRY_RUN.name()));
+    long deadline = System.nanoTime() + retryTimeout.toNanos();
+    while (true) {
+      String method = call.endpoint().method();
+      try {
+        ClientResponse response = transport.call(method, target.toString(), body, TIMEOUT);
+        if (!canRetry(response, repeatable) || System.nanoTime() - deadline >= 0) {
+          return response;
+        }
+      } catch (RequestNotSentException e) {
+        throw CliException.unreachable(
+            name() + " is unreachable: " + e.getMessage() + "\n" + unreachableHint());
+      } catch (IOException e) {
+        if (!repeatable || System.nanoTime() - deadline >= 0) {
+          throw connectionLost(method, target, e);
+        }
+      }
+      warnings.accept(
+          "the leader is unavailable; retrying for up to " + retryTimeout.toSeconds() + "s");
+      UnreachableRetry.pause(RETRY_DELAY);
+    }
+  }
+
+  /** A change that may have been applied is sent again only if that has no further effect. */
+  private boolean canRetry(ClientResponse response, boolean repeatable) {
+    if (response.isSuccess()) {
+      return false;
+    }
+    ErrorCode code = parseError(response).code();
+    return code == ErrorCode.NO_LEADER || (code == ErrorCode.UNKNOWN_OUTCOME && repeatable);
   }
 
   private ClientResponse requireSuccess(ClientResponse response) {
@@ -151,23 +206,16 @@ public final class ApiClient implements AutoCloseable {
     throw toException(response);
   }
 
-  private ClientResponse exchange(String method, RequestTarget target, byte[] body) {
-    try {
-      return transport.call(method, target.toString(), body, TIMEOUT);
-    } catch (RequestNotSentException e) {
-      throw CliException.unreachable(
-          name() + " is unreachable: " + e.getMessage() + "\n" + unreachableHint());
-    } catch (IOException e) {
-      throw CliException.unreachable(
-          "connection to "
-              + name()
-              + " was lost: "
-              + e.getMessage()
-              + (method.equals("GET")
-                  ? "\nTry again."
-                  : "\nThe request may or may not have been applied: "
-                      + new UnknownOutcomeHint(target.path()).remedy()));
-    }
+  private CliException connectionLost(String method, RequestTarget target, IOException cause) {
+    return CliException.unreachable(
+        "connection to "
+            + name()
+            + " was lost: "
+            + cause.getMessage()
+            + (method.equals("GET")
+                ? "\nTry again."
+                : "\nThe request may or may not have been applied: "
+                    + new UnknownOutcomeHint(target.path()).remedy()));
   }
 
   private String unreachableHint() {

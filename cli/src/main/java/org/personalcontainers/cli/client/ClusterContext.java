@@ -93,7 +93,7 @@ public record ClusterContext(Path directory) {
     TlsIdentity identity = identity();
     checkExpiry(identity, console);
     return new ApiClient(
-        new FailoverTransport(this, url -> httpClient(url, identity), console.err()));
+        new FailoverTransport(this, url -> httpClient(url, identity), console.err()), console);
   }
 
   /**

@@ -121,7 +121,7 @@ public final class EndpointResolver {
               + "Use sudo, or add yourself to the pcctl group and log in again: sudo usermod -aG"
               + " pcctl $USER");
     }
-    return new ApiClient(name, BoundedHttpClient.unix(socket));
+    return new ApiClient(new ApiTransport.Direct(name, BoundedHttpClient.unix(socket)), console);
   }
 
   /** Returns an error that explains why no manager is available and how to reach one. */

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,10 @@ final class FailoverTransport implements ApiTransport {
   private final Function<String, BoundedHttpClient> clientFactory;
   private final PrintStream notices;
   private final Map<String, BoundedHttpClient> clients = new HashMap<>();
+
+  /** The URLs that were announced as a fallback. Retries do not repeat the warning. */
+  private final Set<String> announced = new HashSet<>();
+
   private List<String> urls;
 
   /** The node name of the current manager, or empty if none has been reached yet. */
@@ -113,8 +118,10 @@ final class FailoverTransport implements ApiTransport {
   private void select(String url, RemotePeer manager, List<String> errors) {
     node = manager instanceof RemotePeer.Certified certified ? certified.name() : "";
     if (!errors.isEmpty()) {
-      notices.print(CliMessageFormatter.warning(String.join("; ", errors) + "; trying " + url));
-      notices.flush();
+      if (announced.add(url)) {
+        notices.print(CliMessageFormatter.warning(String.join("; ", errors) + "; trying " + url));
+        notices.flush();
+      }
       saveUrls(Stream.concat(Stream.of(url), urls.stream()));
     }
   }

@@ -34,14 +34,14 @@ public final class UnreachableRetry {
           console.warn(reason + "\n  Retrying for up to one minute...");
           lastReason = reason;
         }
-        pause();
+        pause(RETRY_DELAY);
       }
     }
   }
 
-  private static void pause() {
+  static void pause(Duration delay) {
     try {
-      Thread.sleep(RETRY_DELAY);
+      Thread.sleep(delay);
     } catch (InterruptedException e) {
       throw CliException.failed("interrupted; run the command again to resume");
     }

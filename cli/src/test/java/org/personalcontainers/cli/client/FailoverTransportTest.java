@@ -38,7 +38,7 @@ final class FailoverTransportTest {
               throw new AssertionError(url);
             },
             System.err);
-    try (ApiClient client = new ApiClient(transport);
+    try (ApiClient client = new ApiClient(transport, console);
         ReconcileProgressWatcher watch =
             new ReconcileProgressWatcher(client, console, OutputFormat.TABLE)) {
       Thread.currentThread().interrupt();

@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * @param parameters the path parameters, which the template names, and the optional query
  *     parameters
  * @param role the required role, or empty if the endpoint needs no authentication
+ * @param idempotent whether a client can repeat a request whose outcome is unknown
  * @param summary one line; details can follow after a semicolon
  * @param <Q> the request body, or {@link NoBody}
  * @param <R> the response body, {@link NoBody} for 204, or the type of each item of a stream
@@ -26,6 +27,7 @@ public record ApiEndpoint<Q, R>(
     Optional<UserRole> role,
     Routing routing,
     Content content,
+    boolean idempotent,
     String summary) {
   public ApiEndpoint {
     parameters = List.copyOf(parameters);
@@ -66,6 +68,7 @@ public record ApiEndpoint<Q, R>(
     private List<ApiParameter<?>> parameters = List.of();
     private Optional<UserRole> role = Optional.of(UserRole.ADMIN);
     private Routing routing = Routing.LEADER;
+    private boolean idempotent;
 
     private Builder(String method, String path, String summary, Class<Q> requestType) {
       this.method = method;
@@ -79,6 +82,7 @@ public record ApiEndpoint<Q, R>(
       next.parameters = parameters;
       next.role = role;
       next.routing = routing;
+      next.idempotent = idempotent;
       return next;
     }
 
@@ -94,6 +98,12 @@ public record ApiEndpoint<Q, R>(
 
     public Builder<Q> unauthenticated() {
       role = Optional.empty();
+      return this;
+    }
+
+    /** Declares that repeating a request has no further effect. This is implied for GET. */
+    public Builder<Q> idempotent() {
+      idempotent = true;
       return this;
     }
 
@@ -113,7 +123,16 @@ public record ApiEndpoint<Q, R>(
 
     private <R> ApiEndpoint<Q, R> build(Class<R> type, Content content) {
       return new ApiEndpoint<>(
-          method, path, parameters, requestType, type, role, routing, content, summary);
+          method,
+          path,
+          parameters,
+          requestType,
+          type,
+          role,
+          routing,
+          content,
+          idempotent || method.equals("GET"),
+          summary);
     }
   }
 

@@ -145,6 +145,7 @@ public final class ApiEndpoints {
               "Preview all steps for the current or a given cluster.yml, without changing anything")
           .role(VIEWER)
           .body(PlanResponse.Request.class)
+          .idempotent()
           .returns(PlanResponse.class);
   public static final ApiEndpoint<NoBody, RevisionList> LIST_REVISIONS =
       declare("GET", "/v1/history", "List the last 100 revisions, newest first")
@@ -201,6 +202,7 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .parameters(NODE, DRY_RUN)
           .body(NodeLabelChange.class)
+          .idempotent()
           .returns(ApplySpecResult.class);
   public static final ApiEndpoint<NoBody, ApplySpecResult> DRAIN_NODE =
       declare(
@@ -210,11 +212,13 @@ public final class ApiEndpoints {
                   + " node is known to be active")
           .role(ADMIN)
           .parameters(NODE, DRY_RUN)
+          .idempotent()
           .returns(ApplySpecResult.class);
   public static final ApiEndpoint<NoBody, ApplySpecResult> ACTIVATE_NODE =
       declare("POST", "/v1/nodes/{node}/activate", "Allow tasks to run on a node again")
           .role(ADMIN)
           .parameters(NODE, DRY_RUN)
+          .idempotent()
           .returns(ApplySpecResult.class);
   public static final ApiEndpoint<NoBody, ApplySpecResult> REMOVE_NODE =
       declare(
@@ -258,11 +262,13 @@ public final class ApiEndpoints {
       declare("POST", "/v1/stacks/{stack}/stop", "Stop a stack and keep its revisions and volumes")
           .role(DEPLOYER)
           .parameters(STACK, DRY_RUN)
+          .idempotent()
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<NoBody, DeployStackResult> START_STACK =
       declare("POST", "/v1/stacks/{stack}/start", "Start a stopped stack")
           .role(DEPLOYER)
           .parameters(STACK, DRY_RUN)
+          .idempotent()
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<NoBody, DeployStackResult> REMOVE_STACK =
       declare("DELETE", "/v1/stacks/{stack}", "Remove a stack and keep its volumes")

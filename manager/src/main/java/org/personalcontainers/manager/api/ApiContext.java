@@ -141,7 +141,7 @@ record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog)
   }
 
   private static ApiException leaderStalled(String reason) {
-    return ApiException.unavailable(
+    return ApiException.noLeader(
         "this manager is the leader but cannot reconcile: " + reason,
         "the manager retries automatically; if this persists, check whether its disk is full or"
             + " slow: df -h /var/lib; journalctl -u personal-containers-manager");
@@ -259,7 +259,7 @@ record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog)
   private ApiException rejection(ApplySpecChange change, String reason) {
     ClusterState current = state();
     return current.ledger().revision() == change.revision()
-        ? ApiException.unavailable(reason, "try again")
+        ? ApiException.noLeader(reason, "try again")
         : change.outdated(current);
   }
 

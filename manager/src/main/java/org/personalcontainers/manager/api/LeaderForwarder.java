@@ -87,7 +87,7 @@ public final class LeaderForwarder implements RequestHandler {
         if (awaitDone(task)) {
           return task.get();
         }
-      } while (cluster.raftRole().equals(role));
+      } while (canStillRespond(role, request));
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     } finally {
@@ -96,6 +96,16 @@ public final class LeaderForwarder implements RequestHandler {
     return request.method().equals("GET")
         ? handle(request)
         : forwardingFailed(leader, request, "it is no longer the leader");
+  }
+
+  /**
+   * A follower that stalls loses contact with a healthy leader. A change cannot be sent again, so
+   * it waits until an election has really started.
+   */
+  private boolean canStillRespond(RaftRole.Follower role, ServerRequest request) {
+    RaftRole current = cluster.raftRole();
+    return current.equals(role)
+        || (!request.method().equals("GET") && current.equals(new RaftRole.NoLeader(role.term())));
   }
 
   private static boolean awaitDone(FutureTask<?> task) throws InterruptedException {
@@ -162,7 +172,7 @@ public final class LeaderForwarder implements RequestHandler {
     String message = "the request to the leader " + leader + " was interrupted: " + reason;
     ApiException error =
         request.method().equals("GET")
-            ? ApiException.unavailable(message, "try again")
+            ? ApiException.noLeader(message, "try again")
             : ApiException.unknownOutcome(message, request.path());
     return error.toResponse();
   }

@@ -35,6 +35,6 @@ final class RejectionCapturingChange implements StateChangeRequest {
 
   /** Returns the captured error. If there is none, the rejection was transient. */
   ApiException toException(String reason) {
-    return error.orElseGet(() -> ApiException.unavailable(reason, "try again"));
+    return error.orElseGet(() -> ApiException.noLeader(reason, "try again"));
   }
 }

@@ -56,10 +56,10 @@ final class FirstObservationTest {
     fixture.quorum = ReconcilerFixture.Mode.HANG;
     fixture.agents = ReconcilerFixture.Mode.HANG;
     fixture.reconciler.becomeLeader(7);
-    clock.advance(1_100);
+    clock.advance(ReconcileTiming.LEASE_MILLIS - 900);
     fixture.quorum = ReconcilerFixture.Mode.RESPOND;
     fixture.pendingCommits.removeFirst().accept(new CommitResult.Committed());
-    clock.advance(ReconcileTiming.LEASE_MILLIS - 1_100 + 100);
+    clock.advance(900 + 100);
     assertEquals(0, fixture.passCount());
   }
 }
