@@ -19,19 +19,6 @@ final class BusyHealDrill implements Drill {
       "find /gluster/volumes/docker/*/.glusterfs/indices/xattrop -type f ! -name 'xattrop-*' | wc"
           + " -l";
 
-  /** Writes files that one brick misses, and starts again when they are almost healed. */
-  private static final String CAUSE_HEALS =
-      """
-      mkdir -p %1$s
-      while :; do
-        nft 'table ip drill { chain output { type filter hook output priority 0;
-          ip daddr %2$s tcp dport 24009-24135 reject with tcp reset; }; }'
-        head -c 40M /dev/urandom | split -b 128K - %1$s/
-        nft delete table ip drill
-        until [ "$(%3$s)" -lt 20 ]; do sleep 1; done
-      done
-      """;
-
   private static final List<String> COMMANDS =
       List.of("node ls", "volume ls", "stack ls", "node label pi1 drill=%d --yes --no-wait");
 
@@ -53,7 +40,7 @@ final class BusyHealDrill implements Drill {
     long term = ManagerProbe.fence(writer).term();
     try {
       nodes.forEach(BusyHourDrill::startLoad);
-      String script = CAUSE_HEALS.formatted(DIRECTORY, nodes.get(2).address(), COUNT_PENDING);
+      String script = causeHeals(nodes.get(2));
       writer.output("sh", "-c", "printf %s \"$1\" > /run/drill-heal", "sh", script);
       BusyHourDrill.start(writer, "drill-heal", "exec sh /run/drill-heal");
       runCommands(context, writer);
@@ -68,6 +55,21 @@ final class BusyHealDrill implements Drill {
     context.check(after.equals(mounts), "a mount was replaced: " + mounts + " became " + after);
     context.log("no mount was replaced");
     writer.output("rm", "-r", DIRECTORY);
+  }
+
+  /** Writes files that one brick misses, and starts again when they are almost healed. */
+  private static String causeHeals(RealNode brickNode) {
+    return """
+    mkdir -p %1$s
+    while :; do
+      nft 'table ip drill { chain output { type filter hook output priority 0;
+        ip daddr %2$s tcp dport 24009-24135 reject with tcp reset; }; }'
+      head -c 40M /dev/urandom | split -b 128K - %1$s/
+      nft delete table ip drill
+      until [ "$(%3$s)" -lt 20 ]; do sleep 1; done
+    done
+    """
+        .formatted(DIRECTORY, brickNode.address(), COUNT_PENDING);
   }
 
   /** Identifies each node's mount by its mount ID and the PID of its client. */
