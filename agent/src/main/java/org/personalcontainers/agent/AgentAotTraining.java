@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.StepRequest;
@@ -86,9 +88,18 @@ public final class AgentAotTraining {
         requireOk(manager.get("/v1/observation?epoch=1&term=1&revision=1", TIMEOUT));
         requireOk(manager.call("POST", "/v1/steps", stepRequest(), TIMEOUT));
         manager.get("/v1/observation?epoch=1&term=1&revision=1&wait=1&hash=none", TIMEOUT);
+        requireOk(manager.get("/v1/logs?stack=training&services=web", TIMEOUT));
       }
+      runDockerCommands(new DockerApiClient(paths.dockerSocket(), TIMEOUT));
     }
     AotTrainingGlusterCli.exercise(NODE);
+  }
+
+  /** The stub daemon rejects these commands, which also loads the error handling. */
+  private static void runDockerCommands(DockerApiClient api) {
+    api.run(docker -> docker.joinSwarmCmd().withRemoteAddrs(List.of("training")).exec());
+    api.run(docker -> docker.leaveSwarmCmd().exec());
+    api.run(docker -> docker.removeServiceCmd("training").exec());
   }
 
   private static BoundedHttpClient admitAndConnect(
@@ -120,6 +131,15 @@ public final class AgentAotTraining {
     String path = request.path();
     if (path.endsWith("/info")) {
       return json("{\"Swarm\":{\"LocalNodeState\":\"inactive\"}}");
+    }
+    if (path.endsWith("/events")) {
+      return json("{\"Type\":\"node\",\"Action\":\"update\",\"Actor\":{\"ID\":\"n\"}}");
+    }
+    if (path.endsWith("/nodes")) {
+      return json("[{\"ID\":\"n\",\"Description\":{\"Hostname\":\"n\"}}]");
+    }
+    if (path.endsWith("/logs")) {
+      return ServerResponse.text(200, "2026-01-01T00:00:00Z com.docker.swarm.node.id=n line\n");
     }
     return path.endsWith("/networks") || path.endsWith("/services") || path.endsWith("/tasks")
         ? json("[]")

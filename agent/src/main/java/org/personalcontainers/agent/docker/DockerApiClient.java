@@ -8,6 +8,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.core.DefaultDockerClientConfig;
+import com.github.dockerjava.core.DockerClientConfig;
+import com.github.dockerjava.core.DockerClientConfigDelegate;
+import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import java.io.IOException;
@@ -19,33 +25,49 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.transport.http.RequestNotSentException;
 
 /**
- * Calls the Docker Engine API with plain JSON. The typed commands of docker-java drop fields of
- * swarm objects between a read and a write, and cost megabytes of memory.
+ * The agent's Docker client. It runs docker-java's typed commands, and sends raw JSON through the
+ * same transport where the typed model drops fields or fails on an unknown enum value.
  */
-final class DockerApiClient {
+public final class DockerApiClient {
   static final ObjectMapper JSON = new ObjectMapper();
+  static final DockerApiResponse EMPTY = new DockerApiResponse.Ok(MissingNode.getInstance());
 
   /**
    * The API version of Docker Engine 25. It is older than Debian 13's engine, and the oldest
    * version that newer engines support.
    */
-  private static final String API_VERSION = "/v1.44";
+  private static final String API_VERSION = "1.44";
+
+  private static final String PATH_PREFIX = "/v" + API_VERSION;
+
+  /**
+   * Reads neither the environment nor a config file. The mapper is shared, because the default
+   * creates a new one, with empty caches, for each client.
+   */
+  private static final DockerClientConfig CONFIG =
+      new DockerClientConfigDelegate(
+          new DefaultDockerClientConfig.Builder().withApiVersion(API_VERSION).build()) {
+        private final ObjectMapper mapper = DockerClientConfig.getDefaultObjectMapper();
+
+        @Override
+        public ObjectMapper getObjectMapper() {
+          return mapper;
+        }
+      };
 
   /** A JSON tree takes six times the size of its text, and must fit into the agent's small heap. */
   private static final int MAX_BYTES = 2_500_000;
 
-  /** About 1500 tasks, parsed one at a time. The raw response is briefly in memory twice. */
+  /** About 1500 tasks, parsed one at a time. */
   private static final int MAX_STREAMED_BYTES = 6 << 20;
 
   private final Path socket;
@@ -53,7 +75,7 @@ final class DockerApiClient {
   private final Lock largeResponseLock;
 
   /** Creates a client with its own lock for large responses. */
-  DockerApiClient(Path socket, Duration timeout) {
+  public DockerApiClient(Path socket, Duration timeout) {
     this(socket, timeout, new ReentrantLock());
   }
 
@@ -63,23 +85,48 @@ final class DockerApiClient {
    * @param largeResponseLock held while a large response is read, because the agent's heap has room
    *     for only one
    */
-  DockerApiClient(Path socket, Duration timeout, Lock largeResponseLock) {
+  public DockerApiClient(Path socket, Duration timeout, Lock largeResponseLock) {
     this.socket = socket;
     this.timeout = timeout;
     this.largeResponseLock = largeResponseLock;
   }
 
   /** Returns a client for the same daemon with a different timeout. */
-  DockerApiClient withTimeout(Duration other) {
+  public DockerApiClient withTimeout(Duration other) {
     return new DockerApiClient(socket, other, largeResponseLock);
   }
 
-  DockerApiResponse get(String path) {
+  /** Runs a typed command that has a complete response. The result has no body. */
+  public DockerApiResponse run(Consumer<DockerClient> command) {
+    try {
+      command.accept(
+          DockerClientImpl.getInstance(
+              CONFIG, DockerSocketTransport.buffered(socket, timeout, MAX_BYTES)));
+      return EMPTY;
+    } catch (RuntimeException e) {
+      if (e instanceof DockerException || e.getCause() instanceof IOException) {
+        return classify(e);
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Returns a client for typed commands that stream to a {@link DockerStreamCallback}.
+   *
+   * @param querySuffix encoded parameters that the command cannot send, each starting with "&amp;"
+   */
+  public DockerClient streaming(String querySuffix) {
+    return DockerClientImpl.getInstance(
+        CONFIG, DockerSocketTransport.streaming(socket, timeout, querySuffix));
+  }
+
+  public DockerApiResponse get(String path) {
     return send(getRequest(path));
   }
 
   private static Request getRequest(String path) {
-    return Request.builder().method(Request.Method.GET).path(API_VERSION + path).build();
+    return Request.builder().method(Request.Method.GET).path(PATH_PREFIX + path).build();
   }
 
   /** Lists the objects of a kind that match one of the filter values. */
@@ -91,28 +138,36 @@ final class DockerApiClient {
   }
 
   /** Streams a long list to the consumer, one element at a time. */
-  DockerApiResponse forEach(String path, Consumer<JsonNode> consumer) {
+  public DockerApiResponse forEach(String path, Consumer<JsonNode> consumer) {
     return sendExclusively(
         path,
         MAX_STREAMED_BYTES,
         response -> {
           readEach(response.getBody(), consumer);
-          return new DockerApiResponse.Ok(MissingNode.getInstance());
+          return EMPTY;
         });
   }
 
   static void readEach(InputStream list, Consumer<JsonNode> consumer) throws IOException {
     try (JsonParser parser = JSON.createParser(list)) {
-      if (parser.nextToken() != JsonToken.START_ARRAY) {
-        throw new IOException("expected a JSON array");
-      }
-      while (parser.nextToken() != JsonToken.END_ARRAY) {
-        consumer.accept(JSON.readTree(parser));
-      }
+      readEach(parser, consumer);
     }
   }
 
-  static String filtered(String kind, String filter, Collection<String> values) {
+  /**
+   * Parses the next array one element at a time, because a tree of the whole array needs many times
+   * the memory.
+   */
+  public static void readEach(JsonParser parser, Consumer<JsonNode> consumer) throws IOException {
+    if (parser.nextToken() != JsonToken.START_ARRAY) {
+      throw new IOException("expected a JSON array");
+    }
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      consumer.accept(JSON.readTree(parser));
+    }
+  }
+
+  public static String filtered(String kind, String filter, Collection<String> values) {
     return kind + (kind.contains("?") ? "&" : "?") + "filters=" + filters(filter, values);
   }
 
@@ -128,10 +183,6 @@ final class DockerApiClient {
     return response instanceof DockerApiResponse.Ok(JsonNode body)
         ? action.apply(body)
         : DockerResults.from(response);
-  }
-
-  DockerApiResponse delete(String path) {
-    return send(Request.builder().method(Request.Method.DELETE).path(API_VERSION + path).build());
   }
 
   /** Returns the value of a response header, or a missing node if the header is absent. */
@@ -151,7 +202,7 @@ final class DockerApiClient {
     return send(
         Request.builder()
             .method(Request.Method.POST)
-            .path(API_VERSION + path)
+            .path(PATH_PREFIX + path)
             .putHeader("Content-Type", "application/json")
             .bodyBytes(bytes(body))
             .build());
@@ -206,15 +257,12 @@ final class DockerApiClient {
   }
 
   private DockerApiResponse send(Request request, int maxBytes, ResponseReader reader) {
-    return guarded(
-        () -> {
-          try (Response response =
-              new DockerSocketTransport(socket, timeout, maxBytes).execute(request)) {
-            return response.getStatusCode() < 300 ? reader.read(response) : failed(response);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    try (Response response =
+        DockerSocketTransport.buffered(socket, timeout, maxBytes).execute(request)) {
+      return response.getStatusCode() < 300 ? reader.read(response) : failed(response);
+    } catch (IOException | UncheckedIOException e) {
+      return classify(e);
+    }
   }
 
   private static DockerApiResponse failed(Response response) throws IOException {
@@ -230,16 +278,16 @@ final class DockerApiClient {
     return new DockerApiResponse.Ok(TaskListReader.read(response.getBody()));
   }
 
-  private DockerApiResponse guarded(Supplier<DockerApiResponse> request) {
-    try {
-      return request.get();
-    } catch (UncheckedIOException e) {
-      return transportFailure(e);
+  /** Classifies an exception of docker-java or the transport. */
+  DockerApiResponse classify(Throwable failure) {
+    if (failure instanceof DockerException error) {
+      String body = String.valueOf(error.getMessage()).replaceFirst("^Status [0-9]+: ", "");
+      return new DockerApiResponse.Failed(error.getHttpStatus(), message(body));
     }
-  }
-
-  private DockerApiResponse transportFailure(UncheckedIOException e) {
-    IOException cause = Objects.requireNonNull(e.getCause());
+    Throwable cause =
+        failure instanceof RuntimeException && failure.getCause() instanceof IOException wrapped
+            ? wrapped
+            : failure;
     String reason = "Docker at " + socket + ": " + cause.getMessage();
     return cause instanceof RequestNotSentException
         ? new DockerApiResponse.NotConnected(reason)

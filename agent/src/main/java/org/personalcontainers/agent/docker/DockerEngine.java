@@ -3,6 +3,7 @@ package org.personalcontainers.agent.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.dockerjava.api.DockerClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -204,24 +206,28 @@ public final class DockerEngine implements DockerDaemon {
     request.putArray("DefaultAddrPool").add(pool.toString());
     SwarmSettingsUpdater.setCertificateLifetime(request.withObject("/Spec"));
     return infoCache.runChange(
-        () -> initTracker.init(() -> postMembershipChange("/swarm/init", request)));
+        () ->
+            initTracker.init(
+                () ->
+                    DockerResults.from(
+                        api.withTimeout(MEMBERSHIP_TIMEOUT).post("/swarm/init", request))));
   }
 
   @Override
   public DaemonResult join(IpAddress advertise, IpAddress remote, JoinToken token) {
-    ObjectNode request =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("ListenAddr", LISTEN_ADDRESS)
-            .put("AdvertiseAddr", advertise.value())
-            .put("JoinToken", token.value());
-    request.putArray("RemoteAddrs").add(withPort(remote));
+    Consumer<DockerClient> join =
+        docker ->
+            docker
+                .joinSwarmCmd()
+                .withListenAddr(LISTEN_ADDRESS)
+                .withAdvertiseAddr(advertise.value())
+                .withRemoteAddrs(List.of(withPort(remote)))
+                .withJoinToken(token.value())
+                .exec();
     return infoCache.runChange(
-        () -> initTracker.join(() -> postMembershipChange("/swarm/join", request)));
-  }
-
-  private DaemonResult postMembershipChange(String path, ObjectNode request) {
-    return DockerResults.from(api.withTimeout(MEMBERSHIP_TIMEOUT).post(path, request));
+        () ->
+            initTracker.join(
+                () -> DockerResults.from(api.withTimeout(MEMBERSHIP_TIMEOUT).run(join))));
   }
 
   private static String withPort(IpAddress address) {
@@ -230,20 +236,20 @@ public final class DockerEngine implements DockerDaemon {
 
   @Override
   public DaemonResult leave() {
-    return infoCache.runChange(() -> postLeave("/swarm/leave?force=true"));
+    return infoCache.runChange(() -> leave(true));
   }
 
   /** A partly initialized swarm has a swarm manager, which can only leave with force. */
   @Override
   public DaemonResult abortJoin() {
-    return initTracker.isUnfinished()
-        ? leave()
-        : infoCache.runChange(() -> postLeave("/swarm/leave"));
+    boolean force = initTracker.isUnfinished();
+    return infoCache.runChange(() -> leave(force));
   }
 
-  private DaemonResult postLeave(String path) {
-    JsonNode emptyBody = JsonNodeFactory.instance.objectNode();
-    DockerApiResponse response = api.withTimeout(MEMBERSHIP_TIMEOUT).post(path, emptyBody);
+  private DaemonResult leave(boolean force) {
+    DockerApiResponse response =
+        api.withTimeout(MEMBERSHIP_TIMEOUT)
+            .run(docker -> docker.leaveSwarmCmd().withForceEnabled(force).exec());
     return response instanceof DockerApiResponse.Failed(int status, String message)
             && message.contains("not part of a swarm")
         ? new DaemonResult.Done()

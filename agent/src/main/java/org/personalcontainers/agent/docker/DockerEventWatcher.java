@@ -1,12 +1,12 @@
 package org.personalcontainers.agent.docker;
 
-import java.io.IOException;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
+import com.github.dockerjava.api.model.Event;
+import com.github.dockerjava.api.model.EventType;
+import java.io.Closeable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
 
 /**
  * Wakes the status poller on each Docker event. The content of events is ignored, because the next
@@ -21,16 +21,14 @@ public final class DockerEventWatcher {
    * Subscribes to node, network, service and daemon events. Container events are excluded, because
    * health checks produce them constantly.
    */
-  private static final String REQUEST =
-      "GET /v1.44/events?filters=%7B%22type%22%3A%5B%22node%22%2C%22network%22%2C%22service%22%2C%22daemon%22%5D%7D"
-          + " HTTP/1.1\r\n"
-          + "Host: docker\r\n\r\n";
+  private static final List<EventType> TYPES =
+      List.of(EventType.NODE, EventType.NETWORK, EventType.SERVICE, EventType.DAEMON);
 
-  private final Path socket;
+  private final DockerApiClient api;
   private final Runnable wake;
 
   public DockerEventWatcher(Path socket, Runnable wake) {
-    this.socket = socket;
+    this.api = new DockerApiClient(socket, MAX_BACKOFF);
     this.wake = wake;
   }
 
@@ -48,25 +46,45 @@ public final class DockerEventWatcher {
   }
 
   /**
-   * Reads events until the connection closes, and returns the delay before reconnecting. A closed
-   * connection also counts as an event.
+   * Reads events until the connection closes, and returns the delay before reconnecting. Connecting
+   * and disconnecting also count as events.
    */
-  private Duration listen(Duration lastBackoff) {
-    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-      ByteBuffer request = ByteBuffer.wrap(REQUEST.getBytes(StandardCharsets.US_ASCII));
-      while (request.hasRemaining()) {
-        channel.write(request);
-      }
-      ByteBuffer buffer = ByteBuffer.allocate(4096);
-      while (channel.read(buffer.clear()) >= 0) {
-        wake.run();
-      }
-      return INITIAL_BACKOFF;
-    } catch (IOException e) {
-      Duration doubled = lastBackoff.multipliedBy(2);
-      return doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
-    } finally {
+  private Duration listen(Duration lastBackoff) throws InterruptedException {
+    try (Subscription subscription = new Subscription()) {
+      api.streaming("")
+          .eventsCmd()
+          .withEventTypeFilter(TYPES.toArray(EventType[]::new))
+          .exec(subscription);
+      subscription.ended.await();
       wake.run();
+      Duration backoff = subscription.connected ? INITIAL_BACKOFF : lastBackoff.multipliedBy(2);
+      return backoff.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : backoff;
+    }
+  }
+
+  private final class Subscription extends DockerStreamCallback<Event> {
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean connected;
+
+    Subscription() {
+      super(api);
+    }
+
+    @Override
+    public synchronized void onStart(Closeable stream) {
+      super.onStart(stream);
+      connected = true;
+      wake.run();
+    }
+
+    @Override
+    public void onNext(Event event) {
+      wake.run();
+    }
+
+    @Override
+    protected void onEnd(DockerApiResponse result) {
+      ended.countDown();
     }
   }
 }

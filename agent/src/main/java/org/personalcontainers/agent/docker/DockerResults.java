@@ -68,7 +68,7 @@ final class DockerResults {
     return Fact.unknown(reason(response));
   }
 
-  private static String reason(DockerApiResponse response) {
+  static String reason(DockerApiResponse response) {
     return switch (response) {
       case DockerApiResponse.Ok ok -> "Docker's response is missing an expected field";
       case DockerApiResponse.Failed failed -> failed.message();

@@ -1,7 +1,7 @@
 package org.personalcontainers.agent.docker;
 
 import com.github.dockerjava.transport.DockerHttpClient;
-import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,58 +9,94 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.OptionalInt;
 import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.ClientResponse;
+import org.personalcontainers.transport.http.StreamedResponse;
 
 /**
- * Uses one connection per request, so that slow requests do not block others. Enforces a timeout,
- * because Docker has none: a request hangs for as long as the swarm leader is frozen.
+ * The transport for docker-java. It uses one connection per request, so that slow requests do not
+ * block others. The stock transports are unsuitable: they repeat a POST after a 503 and have no
+ * timeout on a Unix socket, although a request hangs for as long as the swarm leader is frozen.
  */
 final class DockerSocketTransport implements DockerHttpClient {
+  private static final String MULTIPLEXED = "application/vnd.docker.multiplexed-stream";
+
   private final Path socket;
   private final Duration timeout;
-  private final int maxBytes;
+  private final OptionalInt maxBytes;
+  private final String querySuffix;
 
-  /**
-   * Creates a transport.
-   *
-   * @param maxBytes the maximum response size
-   */
-  DockerSocketTransport(Path socket, Duration timeout, int maxBytes) {
+  private DockerSocketTransport(
+      Path socket, Duration timeout, OptionalInt maxBytes, String querySuffix) {
     this.socket = socket;
     this.timeout = timeout;
     this.maxBytes = maxBytes;
+    this.querySuffix = querySuffix;
+  }
+
+  /** Returns a transport that reads each response completely, within the timeout and size limit. */
+  static DockerHttpClient buffered(Path socket, Duration timeout, int maxBytes) {
+    return new DockerSocketTransport(socket, timeout, OptionalInt.of(maxBytes), "");
+  }
+
+  /**
+   * Returns a transport for events and logs. The timeout covers only the response headers.
+   *
+   * @param querySuffix appended to each request's query
+   */
+  static DockerHttpClient streaming(Path socket, Duration timeout, String querySuffix) {
+    return new DockerSocketTransport(socket, timeout, OptionalInt.empty(), querySuffix);
   }
 
   @Override
   public Response execute(Request request) {
-    Map<String, String> headers = new TreeMap<>(request.headers());
-    headers.put("Connection", "close");
-    try (BoundedHttpClient client = BoundedHttpClient.unix(socket, maxBytes)) {
-      byte[] body = body(request);
-      return new BufferedResponse(
-          client.call(request.method(), request.path(), headers, body, timeout));
+    if (request.hijackedInput() != null) {
+      throw new UnsupportedOperationException("cannot send standard input to " + request.path());
+    }
+    long deadline = System.nanoTime() + timeout.toNanos();
+    try (BoundedHttpClient client = BoundedHttpClient.unix(socket);
+        InputStream input = request.body()) {
+      byte[] body = input == null ? new byte[0] : input.readAllBytes();
+      String path = request.path() + querySuffix;
+      StreamedResponse response =
+          client.stream(request.method(), path, request.headers(), body, timeout);
+      return new SocketResponse(response, body(response, deadline));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static byte[] body(Request request) throws IOException {
-    byte[] bytes = request.bodyBytes();
-    if (bytes != null) {
-      return bytes;
+  private InputStream body(StreamedResponse response, long deadline) throws IOException {
+    if (maxBytes.isPresent()) {
+      try (response) {
+        return response.buffer(maxBytes.getAsInt(), Duration.ofNanos(deadline - System.nanoTime()));
+      }
     }
-    InputStream stream = request.body();
-    return stream == null ? new byte[0] : stream.readAllBytes();
+    return List.of(MULTIPLEXED).equals(response.headers().get("content-type"))
+        ? withFullReads(response.body())
+        : response.body();
+  }
+
+  /**
+   * docker-java reports each read of up to 1024 bytes as a frame. With full reads, a shorter frame
+   * marks the end of one of Docker's frames.
+   */
+  private static InputStream withFullReads(InputStream body) {
+    return new FilterInputStream(body) {
+      @Override
+      public int read(byte[] target, int offset, int length) throws IOException {
+        int count = in.readNBytes(target, offset, length);
+        return count == 0 && length > 0 ? -1 : count;
+      }
+    };
   }
 
   @Override
   public void close() {
-    // Each connection is closed after its request.
+    // Each connection is closed with its response.
   }
 
-  private record BufferedResponse(ClientResponse response) implements Response {
+  private record SocketResponse(StreamedResponse response, InputStream body) implements Response {
     @Override
     public int getStatusCode() {
       return response.status();
@@ -73,12 +109,12 @@ final class DockerSocketTransport implements DockerHttpClient {
 
     @Override
     public InputStream getBody() {
-      return new ByteArrayInputStream(response.body());
+      return body;
     }
 
     @Override
     public void close() {
-      // The body is already read and the connection is closed.
+      response.close();
     }
   }
 }

@@ -18,6 +18,8 @@ import org.personalcontainers.core.spec.StackName;
 
 /** Creates and prunes the swarm configs and secrets of a stack. */
 final class StackConfigsAndSecrets {
+  static final String SERVICES = "/services";
+  static final String NETWORKS = "/networks";
   static final String CONFIGS = "/configs";
   static final String SECRETS = "/secrets";
 
@@ -30,6 +32,20 @@ final class StackConfigsAndSecrets {
   /** Lists the stack's objects of the given kind. */
   DockerApiResponse list(String kind, StackName stack) {
     return api.list(kind, "label", List.of(SwarmStackService.STACK_LABEL + "=" + stack));
+  }
+
+  /** Removes one object of a stack. */
+  DockerApiResponse remove(String kind, String id) {
+    return api.run(
+        docker -> {
+          switch (kind) {
+            case SERVICES -> docker.removeServiceCmd(id).exec();
+            case NETWORKS -> docker.removeNetworkCmd(id).exec();
+            case CONFIGS -> docker.removeConfigCmd(id).exec();
+            case SECRETS -> docker.removeSecretCmd(id).exec();
+            default -> throw new IllegalArgumentException("unknown kind of object: " + kind);
+          }
+        });
   }
 
   /** Creates all configs and secrets that the stack references. */
@@ -62,6 +78,7 @@ final class StackConfigsAndSecrets {
     };
   }
 
+  /** The typed commands have no template driver, and corrupt a secret that is not text. */
   private static JsonNode createRequest(
       StackName stack, ContentHashedName name, SwarmConfigOrSecret object) {
     ObjectNode request =
@@ -90,7 +107,7 @@ final class StackConfigsAndSecrets {
           addReferences(configs, service, "ConfigName");
           addReferences(secrets, service, "SecretName");
         };
-    if (retryOnce(() -> api.forEach("/services", inUse)) instanceof DockerApiResponse.Ok) {
+    if (retryOnce(() -> api.forEach(SERVICES, inUse)) instanceof DockerApiResponse.Ok) {
       prune(name, CONFIGS, configs);
       prune(name, SECRETS, secrets);
     }
@@ -119,7 +136,7 @@ final class StackConfigsAndSecrets {
     if (retryOnce(() -> list(kind, stack)) instanceof DockerApiResponse.Ok(JsonNode list)) {
       for (JsonNode object : list) {
         if (!inUse.contains(object.path("Spec").path("Name").asText())) {
-          retryOnce(() -> api.delete(kind + "/" + object.path("ID").asText()));
+          retryOnce(() -> remove(kind, object.path("ID").asText()));
         }
       }
     }

@@ -92,7 +92,7 @@ final class StackOperations {
   private void cleanUpFailedDeploy(StackName name) {
     if (objects.list("/services", name) instanceof DockerApiResponse.Ok(JsonNode services)
         && services.isEmpty()) {
-      new StackRemoval(api, objects, name, Duration.ZERO).removeResources();
+      new StackRemoval(objects, name, Duration.ZERO).removeResources();
     }
   }
 
@@ -112,6 +112,6 @@ final class StackOperations {
   }
 
   private StackRemoval removal(StackName name) {
-    return new StackRemoval(api, objects, name, removalTimeout);
+    return new StackRemoval(objects, name, removalTimeout);
   }
 }

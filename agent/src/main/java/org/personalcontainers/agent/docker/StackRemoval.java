@@ -23,28 +23,25 @@ final class StackRemoval {
    */
   private static final String NOT_FOUND = "not found";
 
-  private final DockerApiClient api;
   private final StackConfigsAndSecrets objects;
   private final StackName stack;
   private final long deadline;
 
-  StackRemoval(
-      DockerApiClient api, StackConfigsAndSecrets objects, StackName stack, Duration timeout) {
-    this.api = api;
+  StackRemoval(StackConfigsAndSecrets objects, StackName stack, Duration timeout) {
     this.objects = objects;
     this.stack = stack;
     this.deadline = System.nanoTime() + timeout.toNanos();
   }
 
   DaemonResult remove() {
-    DaemonResult services = remove("/services");
+    DaemonResult services = remove(StackConfigsAndSecrets.SERVICES);
     return services instanceof DaemonResult.Done ? removeResources() : services;
   }
 
   /** Removes only the given services. The remaining services may still use their resources. */
   DaemonResult remove(List<SwarmStackService> services) {
     return services.stream()
-        .map(service -> delete("/services/" + service.id()))
+        .map(service -> delete(StackConfigsAndSecrets.SERVICES, service.id()))
         .reduce(new DaemonResult.Done(), StackRemoval::firstFailure);
   }
 
@@ -53,7 +50,10 @@ final class StackRemoval {
    * removal of the others.
    */
   DaemonResult removeResources() {
-    return Stream.of("/networks", StackConfigsAndSecrets.CONFIGS, StackConfigsAndSecrets.SECRETS)
+    return Stream.of(
+            StackConfigsAndSecrets.NETWORKS,
+            StackConfigsAndSecrets.CONFIGS,
+            StackConfigsAndSecrets.SECRETS)
         .map(this::remove)
         .reduce(new DaemonResult.Done(), StackRemoval::firstFailure);
   }
@@ -73,16 +73,16 @@ final class StackRemoval {
     DaemonResult combined = new DaemonResult.Done();
     for (JsonNode object : list) {
       String id = object.path("ID").asText(object.path("Id").asText());
-      combined = firstFailure(combined, delete(kind + "/" + id));
+      combined = firstFailure(combined, delete(kind, id));
     }
     return combined;
   }
 
-  private DaemonResult delete(String path) {
-    DockerApiResponse response = api.delete(path);
+  private DaemonResult delete(String kind, String id) {
+    DockerApiResponse response = objects.remove(kind, id);
     while (isInUse(response) && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
-      response = api.delete(path);
+      response = objects.remove(kind, id);
     }
     return toResult(response);
   }

@@ -27,19 +27,19 @@ final class SwarmNodeRemoval {
   }
 
   DaemonResult remove() {
-    return api.get(path()) instanceof DockerApiResponse.Ok(JsonNode node)
+    return api.get("/nodes/" + id) instanceof DockerApiResponse.Ok(JsonNode node)
         ? remove(SwarmNodeMapper.parse(node))
-        : toResult(api.delete(path()));
+        : delete(false);
   }
 
   private DaemonResult remove(SwarmNode member) {
     if (member.availability() != Availability.DRAIN) {
-      return toResult(api.delete(path()));
+      return delete(false);
     }
     if (member.state() == SwarmNode.State.READY) {
       awaitTasksStopped(System.nanoTime() + DRAIN_TIMEOUT.toNanos());
     }
-    return toResult(api.delete(path() + "?force=true"));
+    return delete(true);
   }
 
   private void awaitTasksStopped(long deadline) {
@@ -66,13 +66,11 @@ final class SwarmNodeRemoval {
     return false;
   }
 
-  private static DaemonResult toResult(DockerApiResponse response) {
+  private DaemonResult delete(boolean force) {
+    DockerApiResponse response =
+        api.run(docker -> docker.removeSwarmNodeCmd(id.value()).withForce(force).exec());
     return response instanceof DockerApiResponse.Failed(int status, String message) && status == 404
         ? new DaemonResult.Done()
         : DockerResults.from(response);
-  }
-
-  private String path() {
-    return "/nodes/" + id;
   }
 }

@@ -11,6 +11,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.personalcontainers.agent.docker.DockerContainerClient;
+import org.personalcontainers.agent.docker.LocalContainers;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
@@ -38,12 +40,16 @@ final class MountController {
   private final DeferredDaemonReload reload;
 
   MountController(NodeFileSystem files, CommandRunner runner) {
+    this(files, runner, new DockerContainerClient(files.resolve("/run/docker.sock")));
+  }
+
+  MountController(NodeFileSystem files, CommandRunner runner, LocalContainers containers) {
     this.files = files;
     this.runner = runner;
     this.systemd = new SystemdClient(runner);
     this.tree = new VolumeDirectoryTree(runner);
     this.client = new GlusterFuseClient(files);
-    this.restarter = new StaleMountContainerRestarter(files, runner);
+    this.restarter = new StaleMountContainerRestarter(files, runner, containers);
     this.reload = new DeferredDaemonReload(systemd);
   }
 

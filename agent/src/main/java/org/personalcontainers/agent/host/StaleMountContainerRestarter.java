@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.personalcontainers.agent.docker.LocalContainers;
+import org.personalcontainers.agent.docker.LocalContainers.Operation;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 
@@ -19,13 +21,7 @@ import org.personalcontainers.core.spec.HostPath;
  * this.
  */
 final class StaleMountContainerRestarter {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
-
-  /** Prints the container ID, its PID and its swarm task ID, if it has one. */
-  private static final String FORMAT =
-      "{{.ID}}|{{.State.Pid}}|"
-          + "{{with index .Config.Labels \"com.docker.swarm.task.id\"}}{{.}}{{end}}";
 
   /** One such process runs for each container. The kernel truncates its name to this length. */
   private static final String SHIM = "containerd-shim";
@@ -34,15 +30,17 @@ final class StaleMountContainerRestarter {
 
   private final NodeFileSystem files;
   private final CommandRunner runner;
+  private final LocalContainers docker;
 
   /** For each mount point, the device whose containers were already checked. */
   private final Map<HostPath, String> checkedDevices = new HashMap<>();
 
   private final List<String> messages = new ArrayList<>();
 
-  StaleMountContainerRestarter(NodeFileSystem files, CommandRunner runner) {
+  StaleMountContainerRestarter(NodeFileSystem files, CommandRunner runner, LocalContainers docker) {
     this.files = files;
     this.runner = runner;
+    this.docker = docker;
   }
 
   /** Forces the next call to check the containers of this mount point. */
@@ -70,13 +68,16 @@ final class StaleMountContainerRestarter {
   }
 
   private void restartStale(HostPath mountPoint, MountTable table, String device) {
-    checkedDevices.put(mountPoint, device);
+    LocalContainers.Listing listing =
+        mayHaveContainers() ? docker.running() : new LocalContainers.Listing(List.of(), true);
+    if (listing.isComplete()) {
+      checkedDevices.put(mountPoint, device);
+    }
     List<String> tasks = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    for (String line : containers()) {
-      String[] fields = line.split("\\|", -1);
-      if (hasStaleMount(fields[1], mountPoint, table)) {
-        (fields[2].isEmpty() ? others : tasks).add(fields[0]);
+    for (LocalContainers.RunningContainer container : listing.containers()) {
+      if (hasStaleMount(Long.toString(container.pid()), mountPoint, table)) {
+        (container.isSwarmTask() ? tasks : others).add(container.id());
       }
     }
     restartStale(tasks, others)
@@ -98,39 +99,25 @@ final class StaleMountContainerRestarter {
    */
   private Map<String, String> restartStale(List<String> tasks, List<String> others) {
     Map<String, String> outcomes = new LinkedHashMap<>();
-    tasks.forEach(task -> outcomes.put(task, runDocker("kill", task)));
-    others.forEach(container -> outcomes.put(container, runDocker("restart", container)));
+    tasks.forEach(task -> outcomes.put(task, apply(Operation.KILL, task)));
+    others.forEach(container -> outcomes.put(container, apply(Operation.RESTART, container)));
     others.stream()
         .filter(container -> !RESTARTED.equals(outcomes.get(container)))
-        .forEach(container -> outcomes.put(container, runDocker("start", container)));
+        .forEach(container -> outcomes.put(container, apply(Operation.START, container)));
     return outcomes;
   }
 
-  private String runDocker(String subcommand, String container) {
-    return switch (runner.run(TIMEOUT, List.of("docker", subcommand, container))) {
-      case CommandRunner.Exited(int exitCode, _, _) when exitCode == 0 -> RESTARTED;
-      case CommandRunner.Exited(_, _, String stderr) ->
-          "\"docker " + subcommand + "\" failed and must be run manually: " + stderr.strip();
-      case CommandRunner.Failed failed -> failed.reason();
-    };
-  }
-
-  private List<String> containers() {
-    List<String> running =
-        mayHaveContainers()
-            ? outputLines(List.of("docker", "ps", "--quiet", "--no-trunc"))
-            : List.of();
-    if (running.isEmpty()) {
-      return running;
-    }
-    List<String> inspect = new ArrayList<>(List.of("docker", "inspect", "--format", FORMAT));
-    inspect.addAll(running);
-    return outputLines(inspect);
+  private String apply(Operation operation, String container) {
+    String command = "\"docker " + operation.name().toLowerCase(Locale.ROOT) + "\"";
+    return docker
+        .apply(operation, container)
+        .map(error -> command + " failed and must be run manually: " + error)
+        .orElse(RESTARTED);
   }
 
   /**
-   * Avoids running the 45 MB docker command, which a new node would read from a slow disk while the
-   * leader waits for the mount. Returns true if the process names cannot be read.
+   * Avoids a request that would wait for Docker to start, while Docker and the leader wait for the
+   * mount. Returns true if the process names cannot be read.
    */
   private boolean mayHaveContainers() {
     List<String> names = processNames();
@@ -152,20 +139,6 @@ final class StaleMountContainerRestarter {
     } catch (IOException e) {
       return Optional.empty();
     }
-  }
-
-  /**
-   * The command fails if one of the containers has exited. Its output for the others is still used,
-   * and they are checked again later.
-   */
-  private List<String> outputLines(List<String> argv) {
-    CommandRunner.Result result = runner.run(TIMEOUT, argv);
-    if (!(result instanceof CommandRunner.Exited(int exitCode, _, _) && exitCode == 0)) {
-      checkedDevices.clear();
-    }
-    return result instanceof CommandRunner.Exited(_, String output, _)
-        ? Stream.of(output.split("\n")).filter(line -> !line.isBlank()).toList()
-        : List.of();
   }
 
   /**

@@ -1,9 +1,6 @@
 package org.personalcontainers.agent.ingress;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,22 +10,18 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
+import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.agent.docker.DockerApiResponse;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.ClientResponse;
-import org.personalcontainers.transport.http.RequestNotSentException;
 
-/** A series of Docker API requests that share a connection and a deadline. */
-record DockerQuerySession(BoundedHttpClient docker, MonotonicClock clock, Duration deadline) {
+/** A series of Docker API requests that share a deadline. */
+record DockerQuerySession(DockerApiClient docker, MonotonicClock clock, Duration deadline) {
   /** The timeout for a whole session. Neither Docker nor Traefik sets one. */
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** The maximum response size. A response is briefly held in the heap twice. */
-  private static final int MAX_BYTES = 6 << 20;
-
-  private static final String VERSION = "/v1.44";
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String NO_RESPONSE =
+      "the Docker daemon on this node timed out, or its response was incomplete or too large";
 
   /** Computes a result from one or more requests. */
   interface Query<T> {
@@ -41,16 +34,12 @@ record DockerQuerySession(BoundedHttpClient docker, MonotonicClock clock, Durati
    * @param timeout the timeout for all requests together
    */
   static <T> Fact<T> run(Path socket, MonotonicClock clock, Duration timeout, Query<T> query) {
-    try (BoundedHttpClient docker = BoundedHttpClient.unix(socket, MAX_BYTES)) {
+    try {
+      DockerApiClient docker = new DockerApiClient(socket, timeout);
       return Fact.known(
           query.execute(new DockerQuerySession(docker, clock, clock.now().plus(timeout))));
-    } catch (ErrorStatusException e) {
-      return Fact.unknown(e.reason());
-    } catch (RequestNotSentException e) {
-      return Fact.unknown("cannot connect to the Docker daemon on this node");
     } catch (IOException e) {
-      return Fact.unknown(
-          "the Docker daemon on this node timed out, or its response was incomplete or too large");
+      return Fact.unknown(String.valueOf(e.getMessage()));
     }
   }
 
@@ -70,75 +59,44 @@ record DockerQuerySession(BoundedHttpClient docker, MonotonicClock clock, Durati
   private void acquire(Lock lock) throws IOException {
     try {
       if (!lock.tryLock(remaining().toNanos(), TimeUnit.NANOSECONDS)) {
-        throw new IOException("timed out waiting for other large Docker responses");
+        throw new IOException(NO_RESPONSE);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted before the request was sent", e);
+      throw new IOException(NO_RESPONSE, e);
     }
   }
 
   List<ObjectNode> list(String path, Function<JsonNode, ObjectNode> filter) throws IOException {
-    return parseList(body(path), filter);
+    List<ObjectNode> objects = new ArrayList<>();
+    check(
+        docker.withTimeout(remaining()).forEach(path, object -> objects.add(filter.apply(object))));
+    return objects;
   }
 
   JsonNode object(String path) throws IOException {
-    return JSON.readTree(body(path));
+    return check(docker.withTimeout(remaining()).get(path));
   }
 
-  private byte[] body(String path) throws IOException {
-    ClientResponse response = docker.get(VERSION + path, remaining());
-    if (response.status() != 200) {
-      throw new ErrorStatusException(path, response.status());
-    }
-    return response.body();
+  /** Does not quote Docker's message, which may contain sensitive data. */
+  private static JsonNode check(DockerApiResponse response) throws IOException {
+    return switch (response) {
+      case DockerApiResponse.Ok(JsonNode body) -> body;
+      case DockerApiResponse.Failed(int status, _) ->
+          throw new IOException(
+              "Docker returned status "
+                  + status
+                  + (status == 404
+                      ? ": a service was removed while its tasks were being listed"
+                      : ": this node is not a swarm manager, or the swarm has no leader"));
+      case DockerApiResponse.NotConnected _ ->
+          throw new IOException("cannot connect to the Docker daemon on this node");
+      case DockerApiResponse.NoResponse _ -> throw new IOException(NO_RESPONSE);
+    };
   }
 
   private Duration remaining() {
     Duration remaining = deadline.minus(clock.now());
     return remaining.isPositive() ? remaining : Duration.ofMillis(1);
-  }
-
-  static List<ObjectNode> parseList(byte[] body, Function<JsonNode, ObjectNode> filter)
-      throws IOException {
-    try (JsonParser parser = JSON.createParser(body)) {
-      return parseList(parser, filter);
-    }
-  }
-
-  /**
-   * Parses the next array one element at a time, because a tree of the whole array needs many times
-   * the memory.
-   */
-  static List<ObjectNode> parseList(JsonParser parser, Function<JsonNode, ObjectNode> filter)
-      throws IOException {
-    if (parser.nextToken() != JsonToken.START_ARRAY) {
-      throw new IOException("expected a JSON array");
-    }
-    List<ObjectNode> objects = new ArrayList<>();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      objects.add(filter.apply(JSON.readTree(parser)));
-    }
-    return objects;
-  }
-
-  private static final class ErrorStatusException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    private final int status;
-
-    ErrorStatusException(String path, int status) {
-      super(path);
-      this.status = status;
-    }
-
-    /** Does not quote Docker's message, which may contain sensitive data. */
-    String reason() {
-      return "Docker returned status "
-          + status
-          + (status == 404
-              ? ": a service was removed while its tasks were being listed"
-              : ": this node is not a swarm manager, or the swarm has no leader");
-    }
   }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Gatherers;
+import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.core.status.Fact;
 
@@ -25,9 +26,9 @@ record DockerRoutingSource(
     Path socket, MonotonicClock clock, Lock largeResponseLock, Duration timeout)
     implements RoutingSource {
   private static final String SERVICES =
-      "/services?filters=" + urlEncode("{\"label\":[\"" + RoutingSnapshot.ENABLE_LABEL + "\"]}");
+      DockerApiClient.filtered("/services", "label", List.of(RoutingSnapshot.ENABLE_LABEL));
   private static final String NETWORKS =
-      "/networks?filters=" + urlEncode("{\"scope\":[\"swarm\"]}");
+      DockerApiClient.filtered("/networks", "scope", List.of("swarm"));
 
   /** The tasks of this many services fit into one response. */
   private static final int BATCH_SIZE = 50;

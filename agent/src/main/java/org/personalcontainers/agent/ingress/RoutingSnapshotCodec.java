@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.personalcontainers.agent.docker.DockerApiClient;
 
 /**
  * Encodes and decodes the snapshots that agents exchange. Received objects are filtered field by
@@ -75,7 +77,10 @@ final class RoutingSnapshotCodec {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String kind = parser.currentName();
       if (FILTERS.containsKey(kind)) {
-        lists.put(kind, DockerQuerySession.parseList(parser, FILTERS.get(kind)));
+        Function<JsonNode, ObjectNode> filter = FILTERS.get(kind);
+        List<ObjectNode> objects = new ArrayList<>();
+        DockerApiClient.readEach(parser, object -> objects.add(filter.apply(object)));
+        lists.put(kind, objects);
       } else {
         parser.nextToken();
         parser.skipChildren();

@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.logs;
 
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.LogSwarmObjectCmd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
+import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.agent.logs.LogBuffer.OverflowPolicy;
-import org.personalcontainers.agent.logs.LogQuery.TaskSelection;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackLogs.Line;
@@ -29,6 +31,11 @@ public final class LogEndpoint implements RequestHandler {
   /** About the time after which Swarm gives up on an unreachable node. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Longer than any wait for lines, which reports its own timeout. */
+  private static final Duration STREAM_START_TIMEOUT = Duration.ofSeconds(30);
+
   private static final JsonCodec<StackLogs> CODEC = JsonCodec.large(StackLogs.class);
 
   private final LogSourceResolver resolver;
@@ -40,7 +47,9 @@ public final class LogEndpoint implements RequestHandler {
    * @param largeResponseLock held while reading a large Docker response
    */
   public LogEndpoint(Path docker, Lock largeResponseLock) {
-    this(new LogSourceResolver(docker, largeResponseLock), InstantSource.system());
+    this(
+        new LogSourceResolver(new DockerApiClient(docker, LOOKUP_TIMEOUT, largeResponseLock)),
+        InstantSource.system());
   }
 
   LogEndpoint(LogSourceResolver resolver, InstantSource clock) {
@@ -67,15 +76,21 @@ public final class LogEndpoint implements RequestHandler {
     OverflowPolicy overflowPolicy =
         query.after().isPresent() ? OverflowPolicy.KEEP_OLDEST : OverflowPolicy.KEEP_NEWEST;
     LogBuffer buffer = new LogBuffer(overflowPolicy, logRequests.size());
-    try (LogStreamReaders readers = new LogStreamReaders(resolver.socket(), buffer)) {
+    List<DockerLogStream> streams = new ArrayList<>();
+    try {
       for (LogRequest logRequest : logRequests) {
-        readers.read(logRequest.path(), chunk -> collect(buffer, chunk, logRequest, nodes, query));
+        streams.add(
+            new DockerLogStream(
+                resolver.api(), buffer, chunk -> collect(buffer, chunk, logRequest, nodes, query)));
+        logRequest.command().exec(streams.getLast());
       }
       if (query.after().isPresent()) {
         buffer.awaitFirst(query.pollTimeout());
       } else {
         buffer.awaitAll(TIMEOUT);
       }
+    } finally {
+      streams.forEach(DockerLogStream::close);
     }
     List<Line> lines = buffer.lines();
     LogCursor next = query.after().orElseGet(() -> LogCursor.at(now)).advance(lines, now);
@@ -83,40 +98,35 @@ public final class LogEndpoint implements RequestHandler {
   }
 
   /** A Docker log request and the service that it belongs to. */
-  private record LogRequest(ServiceName service, String path) {}
+  private record LogRequest(ServiceName service, LogSwarmObjectCmd command) {}
 
-  private List<LogRequest> logRequests(LogQuery query) throws IOException, InterruptedException {
+  private List<LogRequest> logRequests(LogQuery query) throws IOException {
+    // The typed command never sends "details", and its "since" has only whole seconds.
+    String since =
+        query
+            .after()
+            .map(LogCursor::since)
+            .or(query::since)
+            .map(time -> "&since=" + LogCursor.format(time))
+            .orElse("");
+    DockerClient docker =
+        resolver.api().withTimeout(STREAM_START_TIMEOUT).streaming("&details=true" + since);
     List<LogRequest> logRequests = new ArrayList<>();
     for (ServiceName service : query.services()) {
       String name = query.stack() + "_" + service;
-      logsPath(query.selection(), name)
-          .map(
-              path ->
-                  new LogRequest(service, LogSourceResolver.VERSION + path + queryString(query)))
-          .ifPresent(logRequests::add);
+      Optional<LogSwarmObjectCmd> command =
+          switch (query.selection()) {
+            case ALL -> Optional.of(docker.logServiceCmd(name));
+            case FAILED -> resolver.lastFailedTask(name).map(docker::logTaskCmd);
+          };
+      command.ifPresent(logs -> logRequests.add(new LogRequest(service, configure(logs, query))));
     }
     return logRequests;
   }
 
-  private Optional<String> logsPath(TaskSelection selection, String service)
-      throws IOException, InterruptedException {
-    return switch (selection) {
-      case ALL -> Optional.of("/services/" + service + "/logs");
-      case FAILED -> resolver.lastFailedTask(service).map(task -> "/tasks/" + task + "/logs");
-    };
-  }
-
-  private static String queryString(LogQuery query) {
-    String common = "?stdout=1&stderr=1&timestamps=1&details=1";
-    return query
-        .after()
-        .map(cursor -> common + "&follow=1&since=" + LogCursor.format(cursor.since()))
-        .orElseGet(
-            () ->
-                common
-                    + "&tail="
-                    + query.tail()
-                    + query.since().map(since -> "&since=" + LogCursor.format(since)).orElse(""));
+  private static LogSwarmObjectCmd configure(LogSwarmObjectCmd command, LogQuery query) {
+    command.withStdout(true).withStderr(true).withTimestamps(true);
+    return query.after().isPresent() ? command.withFollow(true) : command.withTail(query.tail());
   }
 
   private static LogBuffer.Demand collect(

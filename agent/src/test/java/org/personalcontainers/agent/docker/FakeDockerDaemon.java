@@ -37,6 +37,7 @@ final class FakeDockerDaemon implements AutoCloseable {
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final Map<String, String> bodies = new ConcurrentHashMap<>();
   private final List<SocketChannel> clients = new CopyOnWriteArrayList<>();
+  private final List<String> openStreams = new CopyOnWriteArrayList<>();
   private final Thread serverThread;
 
   FakeDockerDaemon(Path socket) throws IOException {
@@ -74,6 +75,12 @@ final class FakeDockerDaemon implements AutoCloseable {
   FakeDockerDaemon stubRaw(String request, String bytes) {
     responses.put(request, bytes);
     return this;
+  }
+
+  /** Stubs a response after which the connection stays open. */
+  void stubOpenStream(String request, String bytes) {
+    openStreams.add(request);
+    responses.put(request, bytes);
   }
 
   List<String> requests() {
@@ -122,7 +129,9 @@ final class FakeDockerDaemon implements AutoCloseable {
       while (buffer.hasRemaining()) {
         client.write(buffer);
       }
-      client.close();
+      if (!openStreams.contains(request)) {
+        client.close();
+      }
     }
   }
 

@@ -50,7 +50,7 @@ class LongTaskListTest extends StackDaemonFixture {
   private static final int BATCH_SIZE = 50;
 
   /** Simulates the rest of the agent's heap usage. */
-  private static final int BASELINE_HEAP_BYTES = 9 * 1024 * 1024;
+  private static final int BASELINE_HEAP_BYTES = 13 * 1024 * 1024;
 
   private static final String RUNNING = "\"State\":\"running\"";
   private static final String FAILED = "\"State\":\"failed\",\"Err\":\"task error\"";

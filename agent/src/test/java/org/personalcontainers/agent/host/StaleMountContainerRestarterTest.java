@@ -9,10 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.agent.docker.LocalContainers;
+import org.personalcontainers.agent.docker.LocalContainers.Listing;
+import org.personalcontainers.agent.docker.LocalContainers.RunningContainer;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
@@ -22,14 +27,18 @@ class StaleMountContainerRestarterTest {
   private static final HostPath POINT = new HostPath("/opt/docker");
   private static final String DISK = "21 1 8:1 / / rw - ext4 /dev/sda1 rw\n";
   private static final MountTable UNMOUNTED = MountTable.parse(DISK);
-  private static final String CONTAINERS = "one|11|task-1\ntwo|12|\nthree|13|task-3\n";
+  private static final List<RunningContainer> CONTAINERS =
+      List.of(
+          new RunningContainer("one", 11, true),
+          new RunningContainer("two", 12, false),
+          new RunningContainer("three", 13, true));
   private static final List<String> BOTH = List.of("docker kill one", "docker restart two");
 
   @TempDir Path root;
   private final List<String> actions = new ArrayList<>();
   private final Set<String> responsive = new HashSet<>(Set.of("/opt/docker", "/mnt/theirs"));
-  private CommandRunner.Result inspected = new CommandRunner.Exited(0, CONTAINERS, "");
-  private CommandRunner.Result actionResult = new CommandRunner.Exited(0, "", "");
+  private Listing listing = new Listing(CONTAINERS, true);
+  private Optional<String> actionError = Optional.empty();
 
   /** Restarts fail before this action number, as if other containers still held a shared volume. */
   private int failRestartsBefore;
@@ -46,25 +55,34 @@ class StaleMountContainerRestarterTest {
 
   private CommandRunner.Result run(List<String> argv) {
     return switch (argv.get(1)) {
-      case "ps" -> new CommandRunner.Exited(0, "one\ntwo\nthree\n", "");
-      case "inspect" -> inspected;
       case "show" -> new CommandRunner.Exited(0, "NeedDaemonReload=no\n", "");
       case "LC_ALL=C" ->
           responsive.contains(argv.getLast())
               ? new CommandRunner.Exited(0, "", "")
               : new CommandRunner.Exited(
                   1, "", "stat: cannot: Transport endpoint is not connected");
-      default -> {
-        actions.add(String.join(" ", argv));
-        yield argv.get(1).equals("restart") && actions.size() < failRestartsBefore
-            ? new CommandRunner.Exited(1, "", "Error: no such device")
-            : actionResult;
-      }
+      default -> throw new AssertionError("unexpected command " + argv);
     };
   }
 
+  private final class FakeContainers implements LocalContainers {
+    @Override
+    public Listing running() {
+      return listing;
+    }
+
+    @Override
+    public Optional<String> apply(Operation operation, String container) {
+      actions.add("docker " + operation.name().toLowerCase(Locale.ROOT) + " " + container);
+      return operation == Operation.RESTART && actions.size() < failRestartsBefore
+          ? Optional.of("Error: no such device")
+          : actionError;
+    }
+  }
+
   private StaleMountContainerRestarter restarter() {
-    return new StaleMountContainerRestarter(new NodeFileSystem(root), (_, argv, _) -> run(argv));
+    return new StaleMountContainerRestarter(
+        new NodeFileSystem(root), (_, argv, _) -> run(argv), new FakeContainers());
   }
 
   /** Returns the docker commands that were run. */
@@ -121,7 +139,7 @@ class StaleMountContainerRestarterTest {
     assertEquals(BOTH, actions(restarter, mounted("0:60")));
   }
 
-  /** The docker binary is large, and the leader is waiting for the mount. */
+  /** Docker may not be running yet, and the leader is waiting for the mount. */
   @Test
   void skipsDockerWithoutContainers() throws IOException {
     write("proc/1/comm", "systemd\n");
@@ -159,7 +177,10 @@ class StaleMountContainerRestarterTest {
   /** Docker remounts a volume when the last container has released it. */
   @Test
   void restartsAllContainersSharingDockerVolume() {
-    inspected = new CommandRunner.Exited(0, "one|11|\ntwo|12|\nthree|13|task-3\n", "");
+    listing =
+        new Listing(
+            List.of(new RunningContainer("one", 11, false), CONTAINERS.get(1), CONTAINERS.get(2)),
+            true);
     failRestartsBefore = 2;
     StaleMountContainerRestarter restarter = restarter();
     assertEquals(
@@ -187,9 +208,9 @@ class StaleMountContainerRestarterTest {
   @Test
   void checksAgainAfterFailedInspect() {
     StaleMountContainerRestarter restarter = restarter();
-    inspected = new CommandRunner.Aborted("docker timed out after 30000 ms");
+    listing = new Listing(List.of(), false);
     assertEquals(List.of(), actions(restarter, mounted("0:60")));
-    inspected = new CommandRunner.Exited(1, CONTAINERS, "Error: No such object: six");
+    listing = new Listing(CONTAINERS, false);
     assertEquals(BOTH, actions(restarter, mounted("0:60")));
     assertEquals(BOTH, actions(restarter, mounted("0:60")));
   }
@@ -199,7 +220,7 @@ class StaleMountContainerRestarterTest {
     StaleMountContainerRestarter restarter = restarter();
     setMounts("12", "");
     restarter.restartStale(POINT, mounted("0:60"));
-    actionResult = new CommandRunner.Exited(1, "", "Error: no permission\n");
+    actionError = Optional.of("Error: no permission");
     restarter.restartStale(POINT, mounted("0:61"));
     String prefix = "container one had a stale mount at /opt/docker: ";
     assertEquals(
@@ -213,7 +234,8 @@ class StaleMountContainerRestarterTest {
   @Test
   void ignoresUnmanagedMounts() throws IOException {
     MountController mounts =
-        new MountController(new NodeFileSystem(root), (_, argv, _) -> run(argv));
+        new MountController(
+            new NodeFileSystem(root), (_, argv, _) -> run(argv), new FakeContainers());
     write("proc/1/mountinfo", DISK + volume("0:60", POINT.value()) + volume("0:61", "/mnt/theirs"));
     assertEquals(List.of(), mounts.restartStaleContainers());
     assertEquals(List.of(), actions);

@@ -3,14 +3,17 @@ package org.personalcontainers.agent.ingress;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.fuzz.Fuzzer;
 
 /**
@@ -54,7 +57,10 @@ class FuzzTest {
     fuzz("ingress-" + kind, IOException.class, FakeSwarmApi.resource("docker/" + kind + ".json"))
         .run(
             bytes -> {
-              List<ObjectNode> objects = DockerQuerySession.parseList(bytes, filter);
+              List<ObjectNode> objects = new ArrayList<>();
+              DockerApiClient.readEach(
+                  new ObjectMapper().createParser(bytes),
+                  object -> objects.add(filter.apply(object)));
               RoutingSnapshot snapshot = new RoutingSnapshot(objects, objects, objects);
               assertFalse(snapshot.toString().contains("\"Env\""));
             });

@@ -130,7 +130,7 @@ final class FakeLogApi implements AutoCloseable {
           "HTTP/1.0 404 No\r\n\r\n{\"message\":\"not found\"}".getBytes(StandardCharsets.UTF_8);
       client.write(
           ByteBuffer.wrap(responses.getOrDefault(target.replaceFirst("\\?.*", ""), notFound)));
-      if (!target.contains("follow=1")) {
+      if (!target.contains("follow=true")) {
         client.close();
       }
     } catch (IOException e) {

@@ -1,39 +1,29 @@
 package org.personalcontainers.agent.logs;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Optional;
+import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.fuzz.Fuzzer;
 
-/** Fuzzes the parsers for Docker's log stream and for cursors. */
+/** Fuzzes the parsers for Docker's log lines and for cursors. */
 class FuzzTest {
   private static final String LINE = FakeLogApi.line("01.5", "n1", "t1", "written");
 
   @Test
-  void parsesStreams() {
-    String frames = new String(FakeLogApi.frame(1, LINE), StandardCharsets.ISO_8859_1);
-    Fuzzer.of(FuzzTest.class, "log-stream", IOException.class)
-        .samples(
-            FakeLogApi.head("application/vnd.docker.multiplexed-stream") + frames,
-            FakeLogApi.head("application/vnd.docker.raw-stream") + LINE,
-            "HTTP/1.0 404 No\r\n\r\n{\"message\":\"no\"}")
-        .dictionary(
-            "\r\n\r\n", "Content-Type: ", "\u0001\u0000\u0000\u0000\u007f", "=", ",", " ", "\n")
-        .run(FuzzTest::drain);
-  }
-
-  private static void drain(byte[] bytes) throws IOException {
-    try (DockerLogStream stream = DockerLogStream.of(new ByteArrayInputStream(bytes))) {
-      Optional<DockerLogStream.Chunk> chunk = stream.next();
-      while (chunk.isPresent()) {
-        LogLineParser.parse(chunk.get(), new ServiceName("web"), Map.of("n1", "pi1"));
-        chunk = stream.next();
-      }
-    }
+  void parsesLines() {
+    Fuzzer.of(FuzzTest.class, "log-line", NoSuchElementException.class)
+        .samples(LINE)
+        .dictionary("=", ",", " ", "\n")
+        .run(
+            bytes ->
+                LogLineParser.parse(
+                        new DockerLogStream.Chunk(
+                            DockerLogStream.Source.OUT, new String(bytes, StandardCharsets.UTF_8)),
+                        new ServiceName("web"),
+                        Map.of("n1", "pi1"))
+                    .orElseThrow());
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.json.JsonCodec;
@@ -45,7 +47,8 @@ class LogEndpointTest {
     daemon = new FakeLogApi(directory.resolve("docker.sock"));
     LogSourceResolver resolver =
         new LogSourceResolver(
-            directory.resolve("docker.sock"), new ReentrantLock(), Duration.ofMinutes(1));
+            new DockerApiClient(
+                directory.resolve("docker.sock"), Duration.ofMinutes(1), new ReentrantLock()));
     endpoint = new LogEndpoint(resolver, () -> NOW);
   }
 
@@ -90,16 +93,43 @@ class LogEndpointTest {
         texts(logs));
     assertEquals(StackLogs.Stream.STDERR, logs.lines().getLast().stream());
     assertEquals(List.of(), logs.notices());
-    assertTrue(daemon.requests().stream().anyMatch(path -> path.endsWith("&tail=7")));
+    assertEquals(
+        Set.of("stdout=true", "stderr=true", "timestamps=true", "details=true", "tail=7"),
+        lastQuery());
+  }
+
+  private Set<String> lastQuery() {
+    return Set.of(daemon.requests().getLast().split("\\?", 2)[1].split("&", -1));
+  }
+
+  /** docker-java splits frames after 1024 bytes, also within a character. */
+  @Test
+  void keepsFrameBoundariesAndBoundsLongLines() throws Exception {
+    String longText = "ä€".repeat(3_000);
+    String exact = "x".repeat(1024 - line("03", "n1", "t1", "").length());
+    daemon.frames(
+        "/services/blog_web/logs",
+        frame(1, line("01", "n1", "t1", longText)),
+        frame(1, line("02", "n2", "t2", "no line break").strip()),
+        frame(1, line("03", "n1", "t1", exact)),
+        frame(2, line("04", "n1", "t1", "y".repeat(100_000))),
+        frame(1, line("05", "n1", "t1", "last")));
+    List<String> texts = texts(read("services=web"));
+    assertEquals(
+        List.of("web@pi1 " + longText, "web@pi2 no line break", "web@pi1 " + exact),
+        texts.subList(0, 3));
+    assertTrue(texts.get(3).length() < 64 * 1024);
+    assertEquals(List.of("web@pi1 last"), texts.subList(4, texts.size()));
   }
 
   @Test
   void passesSinceToDocker() throws Exception {
     daemon.frames("/services/blog_web/logs");
     read("services=web&since=90");
-    String path = daemon.requests().getLast();
     long since = NOW.getEpochSecond() - 90;
-    assertTrue(path.endsWith("&tail=2000&since=" + since + ".000000000"), path);
+    assertTrue(
+        lastQuery().containsAll(Set.of("tail=2000", "since=" + since + ".000000000")),
+        lastQuery().toString());
   }
 
   /**
@@ -125,7 +155,8 @@ class LogEndpointTest {
     }
     assertEquals(List.of("web@pi2 late, from a slower clock", "web@pi1 two"), more);
     String path = daemon.requests().getLast();
-    assertTrue(path.contains("&follow=1&since=" + NOW.minusSeconds(10).getEpochSecond()), path);
+    assertTrue(lastQuery().contains("follow=true"), path);
+    assertTrue(path.contains("&since=" + NOW.minusSeconds(10).getEpochSecond()), path);
     assertEquals(List.of(), texts(read("services=web&wait=1&after=" + next)));
   }
 
@@ -159,7 +190,8 @@ class LogEndpointTest {
     daemon.json("/tasks", 200, "[]");
     LogSourceResolver resolver =
         new LogSourceResolver(
-            directory.resolve("docker.sock"), largeResponseLock, Duration.ofMillis(20));
+            new DockerApiClient(
+                directory.resolve("docker.sock"), Duration.ofMillis(20), largeResponseLock));
     assertThrows(IOException.class, () -> resolver.lastFailedTask("blog_web"));
     assertEquals(List.of(), daemon.requests());
     assertFalse(largeResponseLock.isLocked());

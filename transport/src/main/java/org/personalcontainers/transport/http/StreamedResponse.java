@@ -1,13 +1,17 @@
 package org.personalcontainers.transport.http;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -58,9 +62,15 @@ public final class StreamedResponse implements AutoCloseable {
     return headers;
   }
 
-  /** Returns the body, without a timeout or a size limit. Close the response, not the stream. */
+  /** Returns the body, without a timeout or a size limit. Closing it closes the response. */
   public InputStream body() {
-    return body;
+    return new FilterInputStream(body) {
+      @Override
+      public void close() {
+        // HttpCore's stream would read to the end, which may never come.
+        StreamedResponse.this.close();
+      }
+    };
   }
 
   /**
@@ -96,6 +106,33 @@ public final class StreamedResponse implements AutoCloseable {
         channel, System.nanoTime() + timeout.toNanos(), () -> readAll(maxBytes));
   }
 
+  /**
+   * Reads the whole body into small buffers. Unlike one array, they are never copied, which halves
+   * the memory for a large body of unknown length.
+   */
+  public InputStream buffer(int maxBytes, Duration timeout) throws IOException {
+    return ClientConnection.withDeadline(
+        channel, System.nanoTime() + timeout.toNanos(), () -> buffer(maxBytes));
+  }
+
+  private InputStream buffer(int maxBytes) throws IOException {
+    List<InputStream> parts = new ArrayList<>();
+    long size = 0;
+    while (Math.max(size, length) <= maxBytes) {
+      byte[] part = body.readNBytes(READ_BYTES);
+      parts.add(new ByteArrayInputStream(part));
+      size += part.length;
+      if (part.length < READ_BYTES && size <= maxBytes) {
+        return new SequenceInputStream(Collections.enumeration(parts));
+      }
+    }
+    throw tooLarge(maxBytes);
+  }
+
+  private static IOException tooLarge(int maxBytes) {
+    return new IOException("response is larger than " + maxBytes + " bytes");
+  }
+
   ClientResponse readAll(int maxBytes) throws IOException {
     int limit = (int) Math.min(length < 0 ? maxBytes : length, maxBytes);
     byte[] bytes = new byte[Math.min(limit, 4096)];
@@ -113,7 +150,7 @@ public final class StreamedResponse implements AutoCloseable {
       size += count;
     }
     if (length > maxBytes || body.read() >= 0) {
-      throw new IOException("response is larger than " + maxBytes + " bytes");
+      throw tooLarge(maxBytes);
     }
     return new ClientResponse(
         status, headers, size == bytes.length ? bytes : Arrays.copyOf(bytes, size));
