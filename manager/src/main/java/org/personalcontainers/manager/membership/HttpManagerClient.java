@@ -2,8 +2,7 @@ package org.personalcontainers.manager.membership;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.LinkedHashMap;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
@@ -28,13 +27,20 @@ public final class HttpManagerClient implements ManagerClient {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final RequestTarget MEMBERSHIP = RequestTarget.of("/v1/membership");
   private static final String NODE = "/v1/node";
+
+  /** More than the nodes of a cluster. Evicts the clients of removed and renumbered nodes. */
+  static final int MAX_CLIENTS = 64;
+
   private static final int MAX_ERROR_LENGTH = 400;
   private static final JsonCodec<ApiError> ERROR_CODEC = JsonCodec.of(ApiError.class);
 
   private final AgentConnector connector;
   private final Duration connectTimeout;
-  private final Map<ClientKey, BoundedHttpClient> clients = new ConcurrentHashMap<>();
-  private volatile boolean closed;
+
+  /** In order of last use. */
+  private final LinkedHashMap<ClientKey, BoundedHttpClient> clients = new LinkedHashMap<>();
+
+  private boolean closed;
 
   /** The parts of a node's spec that identify its connection. */
   private record ClientKey(NodeName name, IpAddress address) {}
@@ -81,10 +87,13 @@ public final class HttpManagerClient implements ManagerClient {
     return client.call(method, target.toString(), body, START_TIMEOUT);
   }
 
-  private BoundedHttpClient clientFor(NodeSpec node) {
-    BoundedHttpClient client =
-        clients.computeIfAbsent(
-            new ClientKey(node.name(), node.address()), _ -> connector.connect(node));
+  private synchronized BoundedHttpClient clientFor(NodeSpec node) {
+    ClientKey key = new ClientKey(node.name(), node.address());
+    BoundedHttpClient client = clients.computeIfAbsent(key, _ -> connector.connect(node));
+    clients.putLast(key, client);
+    if (clients.size() > MAX_CLIENTS) {
+      clients.pollFirstEntry().getValue().close();
+    }
     if (closed) {
       client.close();
     }
@@ -104,7 +113,7 @@ public final class HttpManagerClient implements ManagerClient {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     closed = true;
     clients.values().forEach(BoundedHttpClient::close);
   }

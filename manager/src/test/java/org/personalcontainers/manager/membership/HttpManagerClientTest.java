@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.step.Fence;
@@ -47,13 +50,16 @@ class HttpManagerClientTest {
 
   @BeforeEach
   void start() throws IOException {
-    server =
-        BoundedHttpServer.unix(
-            socket(),
-            PosixFilePermissions.fromString("rw-------"),
-            ServerLimits.forDaemon(),
-            this::handle);
+    server = listen();
     client = new HttpManagerClient(node -> BoundedHttpClient.unix(socket()), CONNECT_TIMEOUT);
+  }
+
+  private BoundedHttpServer listen() throws IOException {
+    return BoundedHttpServer.unix(
+        socket(),
+        PosixFilePermissions.fromString("rw-------"),
+        ServerLimits.forDaemon(),
+        this::handle);
   }
 
   @AfterEach
@@ -94,6 +100,29 @@ class HttpManagerClientTest {
     assertEquals(status, identify());
     assertEquals(status, identify());
     assertEquals(1, server.connections());
+  }
+
+  @Test
+  void closesLeastRecentlyUsedClientAtLimit() throws IOException {
+    List<BoundedHttpClient> created = new ArrayList<>();
+    client =
+        new HttpManagerClient(
+            _ -> {
+              created.add(BoundedHttpClient.unix(socket()));
+              return created.getLast();
+            });
+    IpAddress address = new IpAddress("10.0.0.1");
+    server.close();
+    for (int number = 0; number < HttpManagerClient.MAX_CLIENTS; number++) {
+      for (String name : List.of("pi1", "old" + number)) {
+        NodeSpec node = NodeSpec.of(new NodeName(name), address);
+        assertThrows(IOException.class, () -> client.stop(node, FENCE));
+      }
+    }
+    server = listen();
+    assertEquals(HttpManagerClient.MAX_CLIENTS + 1, created.size());
+    assertEquals(200, created.get(0).get("/", CONNECT_TIMEOUT).status());
+    assertThrows(IOException.class, () -> created.get(1).get("/", CONNECT_TIMEOUT));
   }
 
   @Test
