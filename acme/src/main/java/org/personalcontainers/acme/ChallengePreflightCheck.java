@@ -101,9 +101,9 @@ final class ChallengePreflightCheck {
   /** Returns the status line of the first wrong response, or empty if all responses are right. */
   Optional<String> mismatch(InetAddress address) throws IOException {
     for (var entry : keyAuthorizations.entrySet()) {
-      String response = probe.fetch(address, entry.getKey());
-      if (!ChallengeProbe.body(response).equals(Optional.of(entry.getValue()))) {
-        return Optional.of(response.lines().findFirst().orElse("empty response"));
+      ChallengeProbe.Reply response = probe.fetch(address, entry.getKey());
+      if (!response.body().equals(Optional.of(entry.getValue()))) {
+        return Optional.of(response.statusLine());
       }
     }
     return Optional.empty();

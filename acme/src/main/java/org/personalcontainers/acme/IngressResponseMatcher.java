@@ -25,7 +25,9 @@ record IngressResponseMatcher(
     Set<String> ingressBodies = new HashSet<>();
     for (IpAddress node : nodes) {
       try {
-        ChallengeProbe.body(probe.fetch(InetAddress.ofLiteral(node.value()), token))
+        probe
+            .fetch(InetAddress.ofLiteral(node.value()), token)
+            .body()
             .ifPresent(ingressBodies::add);
       } catch (IOException unreachable) {
         // The responses of the other nodes are enough.
@@ -38,9 +40,9 @@ record IngressResponseMatcher(
 
   /** Returns the status line if the response matches that of no ingress node, otherwise empty. */
   Optional<String> mismatch(InetAddress address) throws IOException {
-    String response = probe.fetch(address, token);
-    return ChallengeProbe.body(response).filter(ingressBodies::contains).isPresent()
+    ChallengeProbe.Reply response = probe.fetch(address, token);
+    return response.body().filter(ingressBodies::contains).isPresent()
         ? Optional.empty()
-        : Optional.of(response.lines().findFirst().orElse("empty response"));
+        : Optional.of(response.statusLine());
   }
 }

@@ -1,23 +1,28 @@
 package org.personalcontainers.cli.stack;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.NoHttpResponseException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnectionFactory;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParserFactory;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.HttpClientConnection;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
 /**
  * Sends an HTTPS request for a host name directly to an ingress node, regardless of DNS. The server
@@ -28,7 +33,8 @@ record HttpProbe(InetSocketAddress address, String name, String path) {
   static final int NO_RESPONSE = 0;
 
   private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
-  private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b.*");
+  private static final Http1Config LIMITS =
+      Http1Config.custom().setMaxLineLength(16 * 1024).setMaxHeaderCount(200).build();
 
   /**
    * Returns the status code, {@link #NO_RESPONSE} if the server accepts the connection but sends no
@@ -49,16 +55,17 @@ record HttpProbe(InetSocketAddress address, String name, String path) {
   }
 
   private int requestStatus(Socket tls) throws IOException {
-    String request = "GET " + path + " HTTP/1.1\r\nHost: " + name + "\r\nConnection: close\r\n\r\n";
-    tls.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-    BufferedReader response =
-        new BufferedReader(
-            new InputStreamReader(tls.getInputStream(), StandardCharsets.ISO_8859_1));
+    ClassicHttpRequest request = new BasicClassicHttpRequest("GET", null, null, path);
+    request.addHeader("Host", name);
+    HttpClientConnection connection =
+        new DefaultBHttpClientConnectionFactory(
+                LIMITS, null, null, new DefaultHttpResponseParserFactory(LIMITS))
+            .createConnection(tls);
     try {
-      String statusLine = response.readLine();
-      Matcher status = STATUS.matcher(statusLine == null ? "" : statusLine);
-      return status.matches() ? Integer.parseInt(status.group(1)) : NO_RESPONSE;
-    } catch (SocketTimeoutException timeout) {
+      return new HttpRequestExecutor()
+          .execute(request, connection, HttpCoreContext.create())
+          .getCode();
+    } catch (SocketTimeoutException | NoHttpResponseException | HttpException e) {
       return NO_RESPONSE;
     }
   }

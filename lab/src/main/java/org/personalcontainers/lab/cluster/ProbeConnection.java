@@ -1,24 +1,28 @@
 package org.personalcontainers.lab.cluster;
 
-import java.io.BufferedInputStream;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Locale;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.entity.EntityUtils;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import org.personalcontainers.lab.real.LabException;
 
 /**
@@ -31,12 +35,13 @@ public final class ProbeConnection implements Closeable {
 
   private final String host;
   private final Socket socket;
-  private final InputStream in;
+  private final DefaultBHttpClientConnection connection =
+      new DefaultBHttpClientConnection(Http1Config.DEFAULT);
 
   private ProbeConnection(String host, Socket socket) throws IOException {
     this.host = host;
     this.socket = socket;
-    this.in = new BufferedInputStream(socket.getInputStream());
+    connection.bind(socket);
   }
 
   public static ProbeConnection plain(String address, int port, String host) throws IOException {
@@ -74,40 +79,15 @@ public final class ProbeConnection implements Closeable {
 
   /** Sends a GET request and returns the status code. The connection can be reused. */
   public int get(String path) throws IOException {
-    String request = "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\n\r\n";
-    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-    String[] statusLine = readLine().split(" ", 3);
-    if (statusLine.length < 2) {
-      throw new IOException("invalid HTTP response");
+    ClassicHttpRequest request = new BasicClassicHttpRequest("GET", null, null, path);
+    request.addHeader("Host", host);
+    try (ClassicHttpResponse response =
+        new HttpRequestExecutor().execute(request, connection, HttpCoreContext.create())) {
+      EntityUtils.consume(response.getEntity());
+      return response.getCode();
+    } catch (HttpException e) {
+      throw new IOException("invalid HTTP response", e);
     }
-    skipBody();
-    return Integer.parseInt(statusLine[1]);
-  }
-
-  private void skipBody() throws IOException {
-    long length = 0;
-    for (String header = readLine(); !header.isEmpty(); header = readLine()) {
-      String lowerCase = header.toLowerCase(Locale.ROOT);
-      if (lowerCase.startsWith("content-length:")) {
-        length = Long.parseLong(lowerCase.substring(lowerCase.indexOf(':') + 1).strip());
-      } else if (lowerCase.startsWith("transfer-encoding:")) {
-        throw new IOException("chunked responses are not supported");
-      }
-    }
-    in.skipNBytes(length);
-  }
-
-  private String readLine() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0) {
-        throw new EOFException("the server closed the connection");
-      }
-      if (next != '\r') {
-        line.append((char) next);
-      }
-    }
-    return line.toString();
   }
 
   @Override
