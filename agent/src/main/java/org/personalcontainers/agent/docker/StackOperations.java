@@ -20,7 +20,6 @@ final class StackOperations {
   /** The containers of a removed service hold its networks for a short time. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(10);
 
-  private final DockerApiClient api;
   private final DockerStackDeployCommand runner;
   private final StackConfigsAndSecrets objects;
   private final ImageDigestResolver digestResolver;
@@ -35,7 +34,6 @@ final class StackOperations {
       CommandRunner runner,
       Supplier<Fact<SwarmStatus>> cluster,
       Duration removalTimeout) {
-    this.api = api;
     this.removalTimeout = removalTimeout;
     this.runner = new DockerStackDeployCommand(runner, cluster);
     this.objects = new StackConfigsAndSecrets(api);

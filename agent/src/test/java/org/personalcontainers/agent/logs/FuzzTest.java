@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.logs;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -18,12 +20,15 @@ class FuzzTest {
         .dictionary("=", ",", " ", "\n")
         .run(
             bytes ->
-                LogLineParser.parse(
-                        new DockerLogStream.Chunk(
-                            DockerLogStream.Source.OUT, new String(bytes, StandardCharsets.UTF_8)),
-                        new ServiceName("web"),
-                        Map.of("n1", "pi1"))
-                    .orElseThrow());
+                assertNotNull(
+                    LogLineParser.parse(
+                            new DockerLogStream.Chunk(
+                                DockerLogStream.Source.OUT,
+                                new String(bytes, StandardCharsets.UTF_8)),
+                            new ServiceName("web"),
+                            Map.of("n1", "pi1"))
+                        .orElseThrow()
+                        .text()));
   }
 
   @Test

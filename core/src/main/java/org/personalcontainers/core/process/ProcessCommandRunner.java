@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Runs commands as child processes. An optional prefix, such as docker exec, runs them on another
- * machine. A command that times out is killed together with its descendants.
+ * Runs each command as a child process. An optional prefix, such as docker exec, runs them on
+ * another machine. A command that times out is killed together with its descendants.
  */
 public final class ProcessCommandRunner implements CommandRunner {
   private static final int MAX_OUTPUT_BYTES = 4 << 20;
