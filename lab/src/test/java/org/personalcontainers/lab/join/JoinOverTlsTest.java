@@ -27,6 +27,7 @@ import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.NodeAdmission;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ExpectedPeer;
@@ -195,6 +196,7 @@ class JoinOverTlsTest {
   void doesNotAdmitNodesWithoutValidKey() throws Exception {
     try (JoinTestCluster testCluster = new JoinTestCluster(directory)) {
       bootstrapThreeNodes(testCluster);
+      long refusals = RefusalLog.PROCESS.count(RefusalLog.Reason.JOIN);
       JoinTestCluster.TestAgent wrongKeyAgent = testCluster.startAgent("pi5", 15, OTHER, "pi5");
       eventually(
           "the node logs the key mismatch",
@@ -202,6 +204,7 @@ class JoinOverTlsTest {
               wrongKeyAgent.log.stream()
                   .anyMatch(line -> line.contains("differs from this node's join.yml")));
       assertEquals(0, testCluster.admission.pending().size());
+      assertTrue(RefusalLog.PROCESS.count(RefusalLog.Reason.JOIN) > refusals);
 
       JoinTestCluster.TestAgent duplicate =
           testCluster.startAgent("pi2", 12, JoinTestCluster.KEY, "another machine");
