@@ -115,6 +115,14 @@ public final class BoundedHttpServer implements AutoCloseable {
               SelectableChannel client, EndPoint endPoint, Object attachment) {
             return getDefaultConnectionFactory().newConnection(ChannelConnector.this, endPoint);
           }
+
+          @Override
+          protected void onAcceptFailed(
+              SelectableChannel client, Throwable cause, Object attachment) {
+            if (attachment instanceof ServerConnection connection) {
+              connection.abort();
+            }
+          }
         };
 
     ChannelConnector(Server server, ConnectionFactory http) {

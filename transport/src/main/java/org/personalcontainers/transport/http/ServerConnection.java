@@ -36,7 +36,7 @@ final class ServerConnection {
     /** Has no deadline. A handler limits its own time. */
     HANDLER,
     RESPONSE,
-    /** Discards input, so that a client that is still sending receives the error response. */
+    /** The last phase. It gives a client that is still sending the time to read the response. */
     CLOSING
   }
 
@@ -115,6 +115,12 @@ final class ServerConnection {
     }
 
     @Override
+    protected void doShutdownOutput() {
+      enter(Phase.CLOSING);
+      super.doShutdownOutput();
+    }
+
+    @Override
     public void onClose(Throwable cause) {
       release();
       super.onClose(cause);
@@ -138,10 +144,10 @@ final class ServerConnection {
 
   /** Starts a phase and replaces the deadline of the previous one. */
   synchronized void enter(Phase next) {
-    phase = next;
-    if (closed) {
+    if (closed || phase == Phase.CLOSING) {
       return;
     }
+    phase = next;
     switch (next) {
       case HANDSHAKE -> expireIn(limits.handshake());
       case IDLE -> expireIn(limits.idle());

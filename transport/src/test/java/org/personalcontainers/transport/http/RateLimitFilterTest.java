@@ -63,7 +63,8 @@ class RateLimitFilterTest {
     ServerResponse rejected = send("192.168.1.99");
     Duration wait = rejected.retryAfter().orElseThrow();
     assertTrue(rejected.body().length < 150, new String(rejected.body(), StandardCharsets.UTF_8));
-    advance(wait.minusNanos(1));
+    assertEquals(Duration.ofSeconds(1), wait, "100 ms are rounded up");
+    advance(Duration.ofMillis(100).minusNanos(1));
     assertEquals(429, send("192.168.1.99").status());
     advance(Duration.ofNanos(1));
     assertEquals(200, send("192.168.1.99").status());
