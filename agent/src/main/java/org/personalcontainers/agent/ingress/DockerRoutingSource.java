@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.ingress;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -73,8 +74,9 @@ record DockerRoutingSource(
   }
 
   private static String runningTasksPath(List<String> services) {
-    String ids = String.join("\",\"", services);
-    return "/tasks?filters="
-        + urlEncode("{\"desired-state\":[\"running\"],\"service\":[\"" + ids + "\"]}");
+    ObjectNode filters = JsonNodeFactory.instance.objectNode();
+    filters.putArray("desired-state").add("running");
+    services.forEach(filters.putArray("service")::add);
+    return "/tasks?filters=" + urlEncode(filters.toString());
   }
 }
