@@ -11,7 +11,6 @@
   <name>Personal Containers</name>
 
   <modules>
-    <module>fuzz</module>
     <module>core</module>
     <module>transport</module>
     <module>storage-gluster</module>
@@ -80,12 +79,6 @@
         <groupId>org.personalcontainers</groupId>
         <artifactId>core</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.personalcontainers</groupId>
-        <artifactId>fuzz</artifactId>
-        <version>${project.version}</version>
-        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.personalcontainers</groupId>
