@@ -96,12 +96,7 @@ public final class Manager implements AutoCloseable {
     CloneDetector cloneDetector = new CloneDetector(self, paths, log);
     ClusterLifecycle lifecycle =
         new ClusterLifecycle(
-            new RaftStoreFactory(
-                paths,
-                self,
-                RaftSettings.Timing.DEFAULT,
-                fatalHandler,
-                () -> eventLog.recordLocal(EventType.DISK_ROLLBACK, DISK_ROLLBACK_MESSAGE)),
+            storeFactory(paths, self, fatalHandler, eventLog),
             self,
             opened ->
                 new ClusterRuntime(
@@ -153,6 +148,17 @@ public final class Manager implements AutoCloseable {
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
             Thread.startVirtualThread(() -> startKeyLifetimes(keys)));
     return new Manager(lifecycle, socket, tlsServer, eventLog, backgroundTasks);
+  }
+
+  private static RaftStoreFactory storeFactory(
+      ManagerPaths paths, ManagerIdentity self, FatalErrorHandler fatalHandler, EventLog eventLog)
+      throws IOException {
+    return new RaftStoreFactory(
+        paths,
+        self,
+        RaftSettings.Timing.DEFAULT,
+        fatalHandler,
+        () -> eventLog.recordLocal(EventType.DISK_ROLLBACK, DISK_ROLLBACK_MESSAGE));
   }
 
   private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {
