@@ -13,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -20,6 +22,7 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.FakeClusterAccess;
 import org.personalcontainers.manager.api.ManagerApi;
+import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -33,7 +36,7 @@ final class NodeReplaceTest {
   @Test
   void promptsForBrickReplacement() throws IOException {
     try (CliFixture fixture = withPendingNode("replace-wiped-node", new NodeName("pi2"))) {
-      CliResult result = fixture.atTerminal("y\ny\n", "node", "replace", "pi2");
+      CliResult result = fixture.atTerminal("y\ny\ny\n", "node", "replace", "pi2");
       assertEquals(ExitCode.SUCCESS, result.code(), result.toString());
       assertTrue(result.err().contains(REPLACE_BRICK), result.err());
       assertEquals("No pending approvals.\n", fixture.run("cluster", "approvals").out());
@@ -65,6 +68,15 @@ final class NodeReplaceTest {
   private CliFixture withPendingNode(String folder, NodeName node) throws IOException {
     ApiFixture apiFixture = ApiFixture.of(folder);
     FakeClusterAccess cluster = apiFixture.cluster();
+    // The scenario's steps may be approved already.
+    cluster.change(
+        state -> {
+          Ledger ledger = state.ledger();
+          for (ApprovalId approval : state.ledger().approvals()) {
+            ledger = ledger.withoutApproval(approval);
+          }
+          return new StateChangeRequest.Proposal.Accepted(state.with(ledger), List.of());
+        });
     NodeStatus blank = cluster.lastPass().orElseThrow().input().status(node).orElseThrow();
     cluster.observe(node, new Observation.Unreachable("no route", Duration.ofMinutes(9)));
     ManagerApi api = apiFixture.api();
