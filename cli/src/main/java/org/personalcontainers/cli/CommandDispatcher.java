@@ -18,6 +18,8 @@ import org.personalcontainers.cli.network.NetworkCommands;
 import org.personalcontainers.cli.node.NodeCommands;
 import org.personalcontainers.cli.secret.SecretCommands;
 import org.personalcontainers.cli.stack.StackCommands;
+import org.personalcontainers.cli.user.TokenCommands;
+import org.personalcontainers.cli.user.UserCommands;
 import org.personalcontainers.cli.volume.VolumeCommands;
 
 /** Finds and runs the command named by the command-line arguments. */
@@ -38,6 +40,8 @@ final class CommandDispatcher {
         new AppCommands(),
         new SecretCommands(),
         new CertCommands(),
+        new UserCommands(),
+        new TokenCommands(),
         new ContextCommands(),
         new EventsCommand(),
         new CompletionCommand(),

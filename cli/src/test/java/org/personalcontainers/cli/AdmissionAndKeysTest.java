@@ -105,8 +105,6 @@ final class AdmissionAndKeysTest {
         created.out());
     CliResult revoked = fixture.run("cluster", "key", "revoke", "4f7a09c1deadbeef", "--dry-run");
     assertEquals("Key 4f7a09c1deadbeef would be revoked.\n", revoked.out());
-    CliResult invited = fixture.run("cluster", "invite", "anna", "--dry-run");
-    assertTrue(invited.out().contains("code     would be created"), invited.out());
     assertEquals(before, fixture.run("cluster", "key", "ls").out());
     assertEquals(0, fixture.apiFixture().revoked().size());
   }

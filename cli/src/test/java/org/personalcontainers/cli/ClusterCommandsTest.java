@@ -62,7 +62,9 @@ final class ClusterCommandsTest {
         "volume status",
         "cluster key ls",
         "events",
-        "cluster invite anna",
+        "user add anna --role viewer",
+        "user ls",
+        "token ls",
         "cluster key --uses 2"
       })
   void supportsEveryOutputFormat(String command) {

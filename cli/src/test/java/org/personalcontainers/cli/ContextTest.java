@@ -90,8 +90,7 @@ final class ContextTest {
 
   @Test
   void metricsRoleCannotRunCommands() throws IOException {
-    String json =
-        node.run("cluster", "invite", "prometheus", "--role", "metrics", "--output", "json").out();
+    String json = node.run("user", "add", "prometheus", "--metrics", "--output", "json").out();
     CliResult added = runOnLaptop(codeIn(json), "context", "add", "monitoring", url(https));
     assertEquals(ExitCode.SUCCESS, added.code(), added.err());
     assertTrue(added.out().contains(".config/pcctl/contexts/monitoring/identity.pem"), added.out());
@@ -102,8 +101,7 @@ final class ContextTest {
     CliResult status = runOnLaptop("", "cluster", "status", "--context", "monitoring");
     assertEquals(ExitCode.FAILURE, status.code(), status.out());
     assertTrue(status.err().contains("role metrics cannot access this endpoint"), status.err());
-    assertEquals(
-        ExitCode.INVALID_INPUT, node.run("cluster", "invite", "anna", "--role", "king").code());
+    assertEquals(ExitCode.INVALID_INPUT, node.run("user", "add", "anna", "--role", "king").code());
   }
 
   @Test
@@ -210,7 +208,7 @@ final class ContextTest {
     assertEquals(
         ExitCode.SUCCESS, runOnLaptop(code(), "context", "add", "home", url(https)).code());
     try (BoundedHttpServer removed =
-        serve(cluster.identity(), request -> ServerResponse.text(403, "revoked"))) {
+        serve(cluster.identity(), request -> ServerResponse.text(401, "unknown user"))) {
       Files.writeString(contextFile("managers"), url(removed) + "\n");
       CliResult status = runOnLaptop("", "cluster", "status");
       assertEquals(ExitCode.SUCCESS, status.code(), status.err());
@@ -272,15 +270,15 @@ final class ContextTest {
     try (BoundedHttpServer first = serve(cluster.identity(), crashing);
         BoundedHttpServer second = serve(cluster.identity(), next)) {
       Files.writeString(contextFile("managers"), url(first) + "\n" + url(second) + "\n");
-      CliResult invited = runOnLaptop("", "cluster", "invite", "berta");
-      assertEquals(ExitCode.UNREACHABLE, invited.code(), invited.out());
+      CliResult result = runOnLaptop("", "user", "enroll", "berta");
+      assertEquals(ExitCode.UNREACHABLE, result.code(), result.out());
       assertTrue(
-          invited.err().startsWith("error: connection to " + url(first) + " was lost: "),
-          invited.err());
+          result.err().startsWith("error: connection to " + url(first) + " was lost: "),
+          result.err());
       assertTrue(
-          invited.err().contains("hint: the request may or may not have been applied"),
-          invited.err());
-      assertEquals(List.of("POST /v1/enrollments"), requests);
+          result.err().contains("hint: the request may or may not have been applied"),
+          result.err());
+      assertEquals(List.of("POST /v1/users/berta/enrollment"), requests);
     }
   }
 
@@ -295,7 +293,7 @@ final class ContextTest {
     assertTrue(
         status.err().startsWith("warning: your certificate for context home expires on 2"),
         status.err());
-    assertTrue(status.err().contains("pcctl cluster invite NAME"), status.err());
+    assertTrue(status.err().contains("pcctl user enroll NAME"), status.err());
     CliResult twoConnections = runOnLaptop("", "app", "deploy", "nginx", "--internal", "--dry-run");
     assertEquals(ExitCode.SUCCESS, twoConnections.code(), twoConnections.err());
     assertEquals(2, twoConnections.err().split(" expires on ", -1).length, twoConnections.err());
@@ -328,7 +326,8 @@ final class ContextTest {
   }
 
   private String code() {
-    String json = node.run("cluster", "invite", "anna", "--output", "json").out();
+    node.run("user", "add", "anna", "--role", "admin");
+    String json = node.run("user", "enroll", "anna", "--output", "json").out();
     return codeIn(json);
   }
 

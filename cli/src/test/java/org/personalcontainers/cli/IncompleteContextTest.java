@@ -37,8 +37,9 @@ final class IncompleteContextTest {
   }
 
   private static String code(CliFixture node) {
-    String invited = node.run("cluster", "invite", "anna", "--output", "json").out();
-    return ContextTest.codeIn(invited) + "\n";
+    node.run("user", "add", "anna", "--role", "admin");
+    String json = node.run("user", "enroll", "anna", "--output", "json").out();
+    return ContextTest.codeIn(json) + "\n";
   }
 
   @Test

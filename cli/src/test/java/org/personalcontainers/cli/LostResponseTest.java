@@ -38,7 +38,7 @@ final class LostResponseTest {
   /** Enrollment codes cannot be listed, and a second one is harmless. */
   @Test
   void suggestsRetryWhenResultCannotBeChecked() throws IOException {
-    String invite = errorOf("cluster", "invite", "anna");
-    assertTrue(invite.contains("have been applied: run the command again"), invite);
+    String error = errorOf("user", "enroll", "anna");
+    assertTrue(error.contains("have been applied: run the command again"), error);
   }
 }

@@ -19,6 +19,7 @@ import org.personalcontainers.manager.peer.PeerConfig;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.peer.jgroups.JGroupsPeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerAddress;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificateRole;
@@ -53,7 +54,7 @@ final class AotTrainingPeerGroup implements AutoCloseable {
             eventLog,
             EncryptionKeyHolder.none(),
             Optional::empty,
-            (request, user) -> ServerResponse.text(200, user),
+            (request, caller) -> ServerResponse.text(200, caller.name()),
             (self, peerConfig, listener) ->
                 JGroupsPeerGroup.join(
                     self,
@@ -89,7 +90,7 @@ final class AotTrainingPeerGroup implements AutoCloseable {
     ServerRequest request =
         new ServerRequest(
             "GET", "/v1/cluster", new TreeMap<>(), new byte[0], new RemotePeer.Anonymous());
-    ServerResponse response = two.forward(ONE, request, "aot-training");
+    ServerResponse response = two.forward(ONE, request, Caller.manager("aot-training", "local"));
     if (!new String(response.body(), StandardCharsets.UTF_8).equals("aot-training")) {
       throw new IOException("the other manager returned status " + response.status());
     }

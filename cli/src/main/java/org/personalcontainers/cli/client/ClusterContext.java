@@ -105,8 +105,7 @@ public record ClusterContext(Path directory) {
     Instant now = Instant.now();
     LocalDate day = LocalDate.ofInstant(expiry, ZoneOffset.UTC);
     String remedy =
-        "\nGet a new code with pcctl cluster invite NAME on a manager node, then run: "
-            + recreateCommands();
+        "\nGet a new code with pcctl user enroll NAME as an admin, then run: " + recreateCommands();
     if (now.isAfter(expiry)) {
       throw CliException.failed(
           "your certificate for context " + name() + " expired on " + day + remedy);

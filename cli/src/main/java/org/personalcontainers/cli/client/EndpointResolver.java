@@ -22,7 +22,8 @@ import picocli.CommandLine.ParseResult;
  * current context.
  *
  * <p>{@code PCCTL_RUN} overrides the socket directory, {@code PCCTL_UNITS} the directory of enabled
- * systemd units, and {@code PCCTL_CONTEXT} the context.
+ * systemd units, and {@code PCCTL_CONTEXT} the context. {@code PCCTL_TOKEN} takes precedence over
+ * everything except {@code --context}.
  */
 public final class EndpointResolver {
   private static final String CONTEXT = "--context";
@@ -51,6 +52,9 @@ public final class EndpointResolver {
 
   /** Returns a client for a manager. Throws if there is none. */
   public ApiClient manager(ParseResult args) {
+    if (!args.hasMatchedOption(CONTEXT) && environment.variable(TokenTransport.TOKEN).isPresent()) {
+      return new ApiClient(TokenTransport.of(environment), console);
+    }
     Optional<String> contextName =
         Optional.<String>ofNullable(args.matchedOptionValue(CONTEXT, null))
             .or(() -> environment.variable("PCCTL_CONTEXT"));
@@ -104,6 +108,7 @@ public final class EndpointResolver {
   public Optional<ApiClient> findManager(ParseResult args) {
     boolean available =
         args.hasMatchedOption(CONTEXT)
+            || environment.variable(TokenTransport.TOKEN).isPresent()
             || environment.variable("PCCTL_CONTEXT").isPresent()
             || hasLocalManager()
             || ContextStore.of(environment).current().isPresent();
@@ -184,6 +189,6 @@ public final class EndpointResolver {
         membership.flatMap(cluster -> cluster.managers().stream().findFirst());
     String url = manager.map(ClusterContext::urlOf).orElse("https://MANAGER:7670");
     return "pcctl context add %s %s\n".formatted(name, url)
-        + "To get the enrollment code, run on a manager node: pcctl cluster invite NAME";
+        + "To get the enrollment code, run on a manager node: pcctl user add NAME --role ROLE";
   }
 }

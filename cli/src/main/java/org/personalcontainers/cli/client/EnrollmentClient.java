@@ -104,7 +104,7 @@ public final class EnrollmentClient {
               + e.getMessage()
               + "\n"
               + "Nothing was saved, and the code has been used. Fix the problem, then create a new"
-              + " code with: pcctl cluster invite");
+              + " code with: pcctl user enroll NAME");
     }
   }
 }

@@ -35,7 +35,7 @@ final class FailoverTransport implements ApiTransport {
    * The statuses of a manager that was removed from the cluster or is unavailable. A GET is retried
    * on another manager.
    */
-  private static final Set<Integer> FAILOVER_STATUSES = Set.of(403, 503);
+  private static final Set<Integer> FAILOVER_STATUSES = Set.of(401, 503);
 
   private final ClusterContext context;
   private final Function<String, BoundedHttpClient> clientFactory;

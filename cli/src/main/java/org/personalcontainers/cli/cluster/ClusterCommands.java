@@ -21,7 +21,6 @@ public final class ClusterCommands implements CommandGroup {
     return List.of(
         new ClusterBootstrapCommand(),
         new ClusterKeyCommand(),
-        new ClusterInviteCommand(),
         new ClusterShowCommand(),
         new ClusterEditCommand(),
         new ClusterPlanCommand(),

@@ -35,7 +35,8 @@ final class ContextAddCommand implements CliCommand {
             this,
             "pcctl context add NAME https://MANAGER:7670 [OPTIONS]",
             List.of(
-                "Prompts for the code from pcctl cluster invite, or reads it from standard input.",
+                "Prompts for the code from pcctl user add or pcctl user enroll, or reads it from"
+                    + " standard input.",
                 "The private key is generated locally and never leaves this machine.",
                 "The enrollment code is not sent either; pcctl and the manager only prove to each"
                     + " other that they have it.",
@@ -83,7 +84,7 @@ final class ContextAddCommand implements CliCommand {
 
   private static EnrollmentCode readCode(CliConsole console) {
     if (console.isTerminal()) {
-      console.err().print("Enrollment code from pcctl cluster invite: ");
+      console.err().print("Enrollment code from pcctl user add: ");
       console.err().flush();
     }
     try {

@@ -6,7 +6,6 @@ import static org.personalcontainers.core.api.ApiParameters.APPROVAL;
 import static org.personalcontainers.core.api.ApiParameters.CREATE_ONLY;
 import static org.personalcontainers.core.api.ApiParameters.DOMAIN;
 import static org.personalcontainers.core.api.ApiParameters.DRY_RUN;
-import static org.personalcontainers.core.api.ApiParameters.ENROLLMENT;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_LIMIT;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_SEVERITY;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_SUBJECT;
@@ -27,6 +26,8 @@ import static org.personalcontainers.core.api.ApiParameters.REJECT_OLD_REVISION;
 import static org.personalcontainers.core.api.ApiParameters.REVISION;
 import static org.personalcontainers.core.api.ApiParameters.SECRET;
 import static org.personalcontainers.core.api.ApiParameters.STACK;
+import static org.personalcontainers.core.api.ApiParameters.TOKEN;
+import static org.personalcontainers.core.api.ApiParameters.USER;
 import static org.personalcontainers.core.api.ApiParameters.WAIT;
 import static org.personalcontainers.core.api.UserRole.ADMIN;
 import static org.personalcontainers.core.api.UserRole.DEPLOYER;
@@ -334,35 +335,105 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .parameters(JOIN_KEY)
           .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, UserList> LIST_USERS =
+      declare("GET", "/v1/users", "List users").role(ADMIN).returns(UserList.class);
+  public static final ApiEndpoint<UserList.AddRequest, Enrollment.Created> ADD_USER =
+      declare(
+              "POST",
+              "/v1/users/{user}",
+              "Add a user and create its first enrollment code; 403 for a token")
+          .role(ADMIN)
+          .parameters(USER, DRY_RUN)
+          .body(UserList.AddRequest.class)
+          .returns(Enrollment.Created.class);
   public static final ApiEndpoint<Enrollment.Request, Enrollment.Created> CREATE_ENROLLMENT =
       declare(
               "POST",
-              "/v1/enrollments",
-              "Create a one-time enrollment code for `pcctl context add`, valid for one hour; the"
-                  + " role `metrics` grants access to metrics only")
+              "/v1/users/{user}/enrollment",
+              "Create a one-time enrollment code, valid for one hour; 403 for a token")
           .role(ADMIN)
+          .parameters(USER, DRY_RUN)
           .body(Enrollment.Request.class)
           .returns(Enrollment.Created.class);
-  public static final ApiEndpoint<NoBody, NoBody> CONSUME_ENROLLMENT =
-      declare(
-              "DELETE",
-              "/v1/enrollments/{enrollment}",
-              "Invalidate an enrollment code; a follower calls this on the leader when it enrolls a"
-                  + " user")
+  public static final ApiEndpoint<UserList.RoleChange, UserList.User> SET_USER_ROLE =
+      declare("PUT", "/v1/users/{user}/role", "Change the role of a user")
           .role(ADMIN)
-          .parameters(ENROLLMENT)
+          .parameters(USER, DRY_RUN)
+          .body(UserList.RoleChange.class)
+          .returns(UserList.User.class);
+  public static final ApiEndpoint<UserList.PasswordChange, NoBody> SET_PASSWORD =
+      declare(
+              "PUT",
+              "/v1/users/{user}/password",
+              "Set a password and end the user's sessions; only an admin can set that of another"
+                  + " user")
+          .role(VIEWER)
+          .parameters(USER, DRY_RUN)
+          .body(UserList.PasswordChange.class)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, NoBody> REMOVE_USER =
+      declare("DELETE", "/v1/users/{user}", "Remove a user and all of its credentials")
+          .role(ADMIN)
+          .parameters(USER, DRY_RUN)
           .returns(NoBody.class);
   public static final ApiEndpoint<Enrollment.RedeemRequest, Enrollment.Credentials>
       REDEEM_ENROLLMENT =
           declare(
                   "POST",
-                  "/v1/users",
+                  "/v1/enrollments",
                   "Issue a certificate in exchange for proof of an enrollment code; 403 for any"
                       + " invalid code")
               .unauthenticated()
               .routing(Routing.LOCAL)
               .body(Enrollment.RedeemRequest.class)
               .returns(Enrollment.Credentials.class);
+  public static final ApiEndpoint<Enrollment.Completion, NoBody> COMPLETE_ENROLLMENT =
+      declare(
+              "POST",
+              "/v1/enrollments/completion",
+              "Store the key of a client that a follower has enrolled; only for managers")
+          .role(ADMIN)
+          .body(Enrollment.Completion.class)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, TokenList> LIST_TOKENS =
+      declare(
+              "GET",
+              "/v1/tokens",
+              "List tokens, without their secrets; only an admin sees those of other users")
+          .role(VIEWER)
+          .returns(TokenList.class);
+  public static final ApiEndpoint<TokenList.CreateRequest, TokenList.Created> CREATE_TOKEN =
+      declare("POST", "/v1/tokens", "Create a token; the secret is returned only once")
+          .role(VIEWER)
+          .parameters(DRY_RUN)
+          .body(TokenList.CreateRequest.class)
+          .returns(TokenList.Created.class);
+  public static final ApiEndpoint<NoBody, NoBody> REMOVE_TOKEN =
+      declare(
+              "DELETE",
+              "/v1/tokens/{token}",
+              "Remove a token and the tokens that were created with it")
+          .role(VIEWER)
+          .parameters(TOKEN, DRY_RUN)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<TokenList.LoginRequest, TokenList.Created> LOGIN =
+      declare(
+              "POST",
+              "/v1/session",
+              "Exchange a password for a token that is valid for 12 hours; 429 after 10 attempts in"
+                  + " a minute")
+          .unauthenticated()
+          .body(TokenList.LoginRequest.class)
+          .returns(TokenList.Created.class);
+  public static final ApiEndpoint<NoBody, NoBody> LOGOUT =
+      declare("DELETE", "/v1/session", "Remove the token of this request")
+          .role(VIEWER)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, CallerIdentity> WHOAMI =
+      declare("GET", "/v1/whoami", "Get the client's name and role")
+          .role(VIEWER)
+          .routing(Routing.LOCAL)
+          .returns(CallerIdentity.class);
 
   private ApiEndpoints() {}
 

@@ -39,8 +39,10 @@ public final class ApiParameters {
           Long.class,
           "Revision of cluster.yml",
           "to list revisions, run: pcctl cluster history");
-  public static final ApiParameter<String> ENROLLMENT =
-      new ApiParameter<>("enrollment", String.class, "ID of the enrollment code");
+  public static final ApiParameter<UserName> USER =
+      new ApiParameter<>("user", UserName.class, "User name", "to list users, run: pcctl user ls");
+  public static final ApiParameter<String> TOKEN =
+      new ApiParameter<>("token", String.class, "Token ID, not the token itself");
 
   public static final ApiParameter<Boolean> DRY_RUN =
       new ApiParameter<>(

@@ -1,29 +1,31 @@
 package org.personalcontainers.core.api;
 
-import java.time.Duration;
-import java.util.Optional;
 
 /** The requests and responses for enrolling a remote pcctl user or a metrics client. */
 public final class Enrollment {
   private Enrollment() {}
 
-  /**
-   * A request for an enrollment code.
-   *
-   * @param role defaults to user
-   */
-  public record Request(UserName name, Optional<Role> role) {}
+  /** A request for an enrollment code. */
+  public record Request(Purpose purpose) {}
 
-  /** The role that the enrolled client gets. */
-  public enum Role {
-    /** Full access to the API. */
-    USER,
-    /** Read access to metrics only. */
+  /** What the certificate of the enrolled client can be used for. */
+  public enum Purpose {
+    /** The API, with the user's role. */
+    API,
+    /** Only the metrics of managers and agents. */
     METRICS
   }
 
-  /** A one-time enrollment code for {@code pcctl context add}. */
-  public record Created(UserName name, String code, Duration ttl) {}
+  /**
+   * Sent to the leader by a follower that has verified a proof.
+   *
+   * @param id the id of the code
+   * @param fingerprint the key of the enrolled client
+   */
+  public record Completion(String id, String fingerprint) {}
+
+  /** A one-time enrollment code for {@code pcctl context add}. It is empty for a dry run. */
+  public record Created(UserName name, String code, long ttlSeconds) {}
 
   /**
    * Sent by {@code pcctl context add} over a TLS connection authenticated with the user's key.

@@ -25,11 +25,15 @@ public record UnknownOutcomeHint(String path) {
       case "keys" -> checkWith("cluster key ls");
       case "recovery" -> checkWith("cluster status");
       case "nodes" -> checkWith(path.matches(".*/(admit|replace)") ? "node ls" : "cluster history");
-      case "enrollments" ->
-          "run the command again; an enrollment code that was never displayed grants no access";
       case "users" ->
-          "the enrollment code may have been used; to get a new one, ask an operator to run: pcctl"
-              + " cluster invite NAME";
+          path.endsWith("/enrollment")
+              ? "run the command again; an enrollment code that was never displayed grants no"
+                  + " access"
+              : checkWith("user ls");
+      case "tokens", "session" -> checkWith("token ls");
+      case "enrollments" ->
+          "the enrollment code may have been used; to get a new one, ask an admin to run: pcctl"
+              + " user enroll NAME";
       case "bootstrap", "manager" -> "to resume, run: pcctl cluster bootstrap";
       default -> checkWith("cluster history");
     };

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.api;
 
+import java.util.Locale;
+
 /** What a user is allowed to do. Each role includes the roles before it. */
 public enum UserRole {
   /** Reads everything that cannot reveal a secret. */
@@ -8,6 +10,11 @@ public enum UserRole {
   DEPLOYER,
   /** Manages cluster.yml, nodes, approvals, join keys and users. */
   ADMIN;
+
+  /** Returns the lower-case name for use in messages. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
 
   /** Returns whether this role is allowed to do everything that the other role is. */
   public boolean includes(UserRole other) {

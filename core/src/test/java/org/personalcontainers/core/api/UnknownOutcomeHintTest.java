@@ -32,8 +32,9 @@ final class UnknownOutcomeHintTest {
    */
   @ParameterizedTest
   @CsvSource({
-    "/v1/users, ask an operator to run: pcctl cluster invite NAME",
-    "/v1/enrollments, run the command again",
+    "/v1/enrollments, ask an admin to run: pcctl user enroll NAME",
+    "/v1/users/anna, pcctl user ls",
+    "/v1/tokens, pcctl token ls",
     "/v1/manager, run: pcctl cluster bootstrap",
     "/v1/bootstrap, run: pcctl cluster bootstrap"
   })

@@ -49,7 +49,9 @@ record ApiAccessChecks(
         List.of(clients.forger(), clients.unauthenticated(), clients.agent())) {
       for (String path : MANAGER_PATHS) {
         SecurityAssertions.checkEquals(
-            403, client.get(pi1.address(), API_PORT, path), client + " at " + path);
+            client.equals(clients.agent()) ? 403 : 401,
+            client.get(pi1.address(), API_PORT, path),
+            client + " at " + path);
       }
     }
     for (ProbeClient client : clients.nonManagers()) {
@@ -81,7 +83,8 @@ record ApiAccessChecks(
         List.of("7670/v1/status", "7670/metrics", "7671/v1/observation", "7671/metrics")) {
       String url = "https://" + pi1.address() + ":" + portAndPath;
       String code = mallory.output("curl", "-sk", "-o", "/dev/null", "-w", "%{http_code}", url);
-      SecurityAssertions.checkEquals("403", code, portAndPath);
+      SecurityAssertions.checkEquals(
+          portAndPath.startsWith("7670") ? "401" : "403", code, portAndPath);
     }
     byte[] oversized = new byte[300 * 1024];
     SecurityAssertions.checkEquals(
@@ -104,7 +107,7 @@ record ApiAccessChecks(
         200,
         clients.manager().get(pi1.address(), AGENT_PORT, "/v1/node"),
         "a manager during the rate limit");
-    checkRateLimit(API_PORT, "/v1/users");
+    checkRateLimit(API_PORT, "/v1/enrollments");
     SecurityAssertions.checkEquals(
         200,
         clients.user().get(pi1.address(), API_PORT, "/v1/cluster"),

@@ -21,7 +21,10 @@ record ProbeClients(
 
   /** Also enrolls a user in the normal way. */
   static ProbeClients of(RealNode node) throws IOException {
-    String json = node.output("pcctl", "cluster", "invite", "anna", "--output", "json");
+    // An earlier drill may have added this user.
+    node.run("pcctl", "user", "rm", "anna", "--yes");
+    String json =
+        node.output("pcctl", "user", "add", "anna", "--role", "admin", "--output", "json");
     String code = json.replaceAll("(?s).*\"code\": *\"([^\"]+)\".*", "$1");
     // An earlier drill may have created this context.
     node.run("pcctl", "context", "rm", "home");

@@ -56,7 +56,9 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.metrics",
               Set.of("manager.api", "manager.certificates", "manager.reconciler", "manager.store")),
-          Map.entry("manager.user", Set.of()),
+          Map.entry(
+              "manager.user",
+              Set.of("manager.join", "manager.reconciler", "manager.stack", "manager.store")),
           Map.entry("manager.agents", Set.of("manager.reconciler")),
           Map.entry("manager.peer.jgroups", Set.of()),
           Map.entry("manager.history", Set.of("manager.reconciler", "manager.store")),
@@ -105,6 +107,7 @@ record PackageDependencies(String root) {
               Set.of(
                   "manager.events",
                   "manager.api",
+                  "manager.user",
                   "manager.peer.jgroups",
                   "manager.reconciler",
                   "manager.encryption")),

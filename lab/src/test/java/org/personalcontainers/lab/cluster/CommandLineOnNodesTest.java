@@ -165,6 +165,7 @@ class CommandLineOnNodesTest {
         withoutContext.err().contains("pcctl context add NAME https://MANAGER:7670"),
         withoutContext.err());
 
+    RetryingCli.run(pi1, "pcctl", "user", "add", "anna", "--role", "admin");
     CommandResult added = RetryingCli.run(this::enroll);
     assertTrue(added.ok(), added.toString());
     assertTrue(RetryingCli.run(laptop, "pcctl", "node", "ls").out().contains("pi1"));
@@ -174,9 +175,9 @@ class CommandLineOnNodesTest {
     assertFalse(laptop.run("pcctl", "node", "ls").ok());
   }
 
-  /** Uses the address that the invite command prints. */
+  /** Uses the address that pcctl user enroll prints. */
   private CommandResult enroll() {
-    String output = RetryingCli.run(pi1, "pcctl", "cluster", "invite", "anna").out();
+    String output = RetryingCli.run(pi1, "pcctl", "user", "enroll", "anna").out();
     enrollCommand =
         output.replaceAll(
             "(?s)code\\s+(\\S+).*pcctl context add NAME (\\S+).*",
@@ -184,7 +185,7 @@ class CommandLineOnNodesTest {
     return laptop.run("sh", "-c", enrollCommand);
   }
 
-  private static void install(RealNode machine) throws IOException {
+  static void install(RealNode machine) throws IOException {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(Path.of("..", "cli", "target"), "*.deb")) {
       Path file = files.iterator().next();

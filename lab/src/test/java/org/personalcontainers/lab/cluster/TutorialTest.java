@@ -112,7 +112,7 @@ class TutorialTest {
         yield command;
       }
       case CONTEXT -> {
-        String output = pi1.output("pcctl", "cluster", "invite", "anna");
+        String output = pi1.output("pcctl", "user", "add", "anna", "--role", "admin");
         answers.put(CONTEXT, output.replaceAll("(?s).*code\\s+(\\S+).*", "$1\n"));
         yield output.replaceAll("(?s).*(pcctl context add) NAME (\\S+).*", "$1 home $2");
       }

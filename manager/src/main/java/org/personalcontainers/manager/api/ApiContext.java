@@ -27,6 +27,7 @@ import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.user.StackAuthorizer;
 
 /** Shared by all endpoints: reads the cluster state and the observations, and commits changes. */
 record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog) {
@@ -67,6 +68,10 @@ record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog)
   /** Records a change that the request made. */
   void recordEvent(ApiRequest apiRequest, EventType type, EventSubject subject, String message) {
     eventLog.record(type, subject, apiRequest.caller().actor(), message);
+  }
+
+  StackAuthorizer stackAuthorizer(ApiRequest apiRequest) {
+    return new StackAuthorizer(apiRequest.caller(), state(), stackRepository());
   }
 
   SpecHistory history() {

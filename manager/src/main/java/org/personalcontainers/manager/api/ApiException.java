@@ -109,7 +109,8 @@ public final class ApiException extends RuntimeException {
   }
 
   public ServerResponse toResponse() {
-    return ServerResponse.json(status(), CODEC.write(error));
+    ServerResponse response = ServerResponse.json(status(), CODEC.write(error));
+    return status() == 401 ? response.withHeader("WWW-Authenticate", "Bearer") : response;
   }
 
   public ApiError error() {

@@ -4,22 +4,40 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.user.UserRequestException;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
-/** Finds the route of a request, validates its parameters, and converts errors to responses. */
+/**
+ * Finds the route of a request, checks the caller's role, validates its parameters, and converts
+ * errors to responses.
+ */
 public final class ApiRouter {
   static final String CHECK_VERSION =
       "check that pcctl and the manager have the same version; see docs/reference/api.md";
 
   private final List<ApiRoute> routes;
+  private final UnaryOperator<Caller> refresh;
 
+  /** Creates a router for callers whose access cannot be revoked. */
   public ApiRouter(List<ApiRoute> routes) {
+    this(routes, UnaryOperator.identity());
+  }
+
+  /**
+   * Creates a router.
+   *
+   * @param refresh returns a caller with its current role, or throws if it has been removed
+   */
+  ApiRouter(List<ApiRoute> routes, UnaryOperator<Caller> refresh) {
+    this.refresh = refresh;
     this.routes = List.copyOf(routes);
   }
 
@@ -42,15 +60,45 @@ public final class ApiRouter {
     try {
       for (ApiRoute route : candidates) {
         if (route.endpoint().method().equals(request.method())) {
-          return route.handler().handle(parse(route.endpoint(), request, caller));
+          return handle(route, request, caller);
         }
       }
+      caller.require(UserRole.VIEWER, "this request");
       return noRoute(request, candidates);
     } catch (ApiException e) {
       return e.toResponse();
+    } catch (UserRequestException e) {
+      return new ApiException(e.error()).toResponse();
     } catch (UnknownOutcomeException e) {
       return ApiException.unknownOutcome(String.valueOf(e.getMessage()), request.path())
           .toResponse();
+    }
+  }
+
+  /** Checks the caller again after a read, because a long poll can outlast its credential. */
+  private ServerResponse handle(ApiRoute route, ServerRequest request, Caller caller)
+      throws InterruptedException {
+    ApiEndpoint<?, ?> endpoint = route.endpoint();
+    ApiRequest apiRequest = parse(endpoint, request, authorize(endpoint, caller));
+    ServerResponse response = route.handler().handle(apiRequest);
+    if (endpoint.method().equals("GET")) {
+      authorize(endpoint, caller);
+    }
+    return response;
+  }
+
+  private Caller authorize(ApiEndpoint<?, ?> endpoint, Caller caller) {
+    Caller current = refresh.apply(caller);
+    endpoint.role().ifPresent(role -> current.require(role, endpoint.toString()));
+    return current;
+  }
+
+  private boolean isAuthorized(ApiEndpoint<?, ?> endpoint, Caller caller) {
+    try {
+      authorize(endpoint, caller);
+      return true;
+    } catch (UserRequestException e) {
+      return false;
     }
   }
 
@@ -71,8 +119,7 @@ public final class ApiRouter {
         .withHeader("Allow", allowed);
   }
 
-  private static ApiRequest parse(
-      ApiEndpoint<?, ?> endpoint, ServerRequest request, Caller caller) {
+  private ApiRequest parse(ApiEndpoint<?, ?> endpoint, ServerRequest request, Caller caller) {
     rejectUnknownParameters(endpoint, request);
     Map<String, String> texts = new HashMap<>(request.query());
     texts.putAll(endpoint.match(request.path()).orElseThrow());
@@ -81,7 +128,7 @@ public final class ApiRouter {
       Optional.ofNullable(texts.get(parameter.name()))
           .ifPresent(text -> values.put(parameter, parse(parameter, text)));
     }
-    return new ApiRequest(request, values, caller);
+    return new ApiRequest(request, values, caller, () -> isAuthorized(endpoint, caller));
   }
 
   private static Object parse(ApiParameter<?> parameter, String text) {

@@ -33,9 +33,7 @@ public final class ApiWiring {
         cluster,
         new AdmissionsAdapter(admission),
         new JoinKeysAdapter(repository),
-        () ->
-            ClusterCaRecords.clusterCa(cluster.documents())
-                .map(ca -> new ClusterCaUserIssuer(ca, clock)),
+        () -> ClusterCaRecords.clusterCa(cluster.documents()),
         logs,
         eventLog,
         tracer,

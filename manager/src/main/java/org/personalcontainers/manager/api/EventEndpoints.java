@@ -54,7 +54,11 @@ record EventEndpoints(ApiContext context) {
           "to list this manager's pending events, run: pcctl events");
     }
     EventStream stream =
-        new EventStream(context.eventLog(), filter(apiRequest), () -> !hasLostLeader(), KEEP_ALIVE);
+        new EventStream(
+            context.eventLog(),
+            filter(apiRequest),
+            () -> !hasLostLeader() && apiRequest.isStillAuthorized(),
+            KEEP_ALIVE);
     return ServerResponse.stream("text/event-stream", out -> stream.write(after, out))
         .withHeader("Cache-Control", "no-store");
   }

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.api;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -11,10 +12,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.user.UserAuthenticator;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ExpectedPeer;
@@ -28,12 +32,9 @@ import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
- * Forwards user requests from a follower to the leader, together with the user's name. Uses the
- * manager group, or HTTPS if the leader is not in the group view. If the leader is unreachable, the
- * request is handled locally.
- *
- * <p>Unauthenticated requests are never forwarded, because an enrollment proof is bound to its TLS
- * connection.
+ * Forwards user requests from a follower to the leader, together with the caller. Uses the manager
+ * group, or HTTPS if the leader is not in the group view. If the leader is unreachable, the request
+ * is handled locally.
  */
 public final class LeaderForwarder implements RequestHandler {
   private static final Duration TIMEOUT = Duration.ofSeconds(35);
@@ -61,14 +62,19 @@ public final class LeaderForwarder implements RequestHandler {
 
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
-    Optional<String> actor = userName(request.peer());
-    if (cluster.raftRole() instanceof RaftRole.Follower role && actor.isPresent()) {
-      boolean connected = cluster.peers().connected().contains(role.leader().node());
-      return isServedLocally(request, connected)
-          ? api.handle(request)
-          : forward(role, request, actor.get(), connected);
+    Caller caller;
+    try {
+      caller = api.authenticate(request);
+    } catch (ApiException e) {
+      return e.toResponse();
     }
-    return api.handle(request);
+    if (cluster.raftRole() instanceof RaftRole.Follower role && !isFromManager(request)) {
+      boolean connected = cluster.peers().connected().contains(role.leader().node());
+      if (!isServedLocally(request, caller, connected)) {
+        return forward(role, request, caller, connected);
+      }
+    }
+    return api.handleAs(request, caller);
   }
 
   /**
@@ -76,11 +82,11 @@ public final class LeaderForwarder implements RequestHandler {
    * respond.
    */
   private ServerResponse forward(
-      RaftRole.Follower role, ServerRequest request, String actor, boolean connected)
+      RaftRole.Follower role, ServerRequest request, Caller caller, boolean connected)
       throws InterruptedException {
     NodeName leader = role.leader().node();
     FutureTask<ServerResponse> task =
-        new FutureTask<>(() -> forward(leader, request, actor, connected));
+        new FutureTask<>(() -> forward(leader, request, caller, connected));
     Thread.startVirtualThread(task);
     try {
       do {
@@ -120,9 +126,12 @@ public final class LeaderForwarder implements RequestHandler {
   }
 
   /** A request for an unknown endpoint is rejected locally. */
-  private static boolean isServedLocally(ServerRequest request, boolean connected) {
+  private static boolean isServedLocally(ServerRequest request, Caller caller, boolean connected) {
     ApiEndpoint.Routing routing =
         ApiEndpoints.find(request.method(), request.path())
+            .filter(
+                endpoint ->
+                    endpoint.role().isEmpty() || caller.method() != CallerIdentity.Method.NONE)
             .map(ApiEndpoint::routing)
             .orElse(ApiEndpoint.Routing.LOCAL);
     return switch (routing) {
@@ -132,25 +141,19 @@ public final class LeaderForwarder implements RequestHandler {
     };
   }
 
-  /** Returns the user to forward for. Requests from other managers are not forwarded again. */
-  private static Optional<String> userName(RemotePeer peer) {
-    return switch (peer) {
-      case RemotePeer.LocalUser(String user, String group) -> Optional.of(user);
-      case RemotePeer.Certified member when member.role() == CertificateRole.USER ->
-          Optional.of(member.name());
-      case RemotePeer.Certified other -> Optional.empty();
-      case RemotePeer.Unauthenticated unauthenticated -> Optional.empty();
-      case RemotePeer.Anonymous anonymous -> Optional.empty();
-    };
+  /** Requests from other managers are not forwarded again. */
+  private static boolean isFromManager(ServerRequest request) {
+    return request.peer() instanceof RemotePeer.Certified peer
+        && peer.role() == CertificateRole.MANAGER;
   }
 
   private ServerResponse forward(
-      NodeName leader, ServerRequest request, String actor, boolean connected)
+      NodeName leader, ServerRequest request, Caller caller, boolean connected)
       throws InterruptedException {
     try {
       return connected
-          ? forwardOverGroup(leader, request, actor)
-          : forwardOverHttps(leader, request, actor);
+          ? forwardOverGroup(leader, request, caller)
+          : forwardOverHttps(leader, request, caller);
     } catch (RequestNotSentException e) {
       return handleLocallyUnlessCancelled(request);
     } catch (IOException e) {
@@ -177,27 +180,29 @@ public final class LeaderForwarder implements RequestHandler {
     return error.toResponse();
   }
 
-  private ServerResponse forwardOverGroup(NodeName leader, ServerRequest request, String actor)
+  private ServerResponse forwardOverGroup(NodeName leader, ServerRequest request, Caller caller)
       throws IOException, InterruptedException {
     try {
-      return cluster.peers().forward(leader, request, actor);
+      return cluster.peers().forward(leader, request, caller);
     } catch (ManagerPeers.NotForwardedException e) {
-      return forwardOverHttps(leader, request, actor);
+      return forwardOverHttps(leader, request, caller);
     }
   }
 
-  private ServerResponse forwardOverHttps(NodeName leader, ServerRequest request, String actor)
+  private ServerResponse forwardOverHttps(NodeName leader, ServerRequest request, Caller caller)
       throws IOException, InterruptedException {
     Optional<InetSocketAddress> address = address(leader);
     if (address.isEmpty()) {
       return api.handle(request);
     }
-    RequestTarget target = new RequestTarget(request.path(), request.query()).with("for", actor);
+    RequestTarget target = new RequestTarget(request.path(), request.query());
+    Map<String, String> headers =
+        Map.of(UserAuthenticator.CALLER_HEADER, UserAuthenticator.encode(caller));
     try (BoundedHttpClient client =
         BoundedHttpClient.tls(
             address.get(), tls, new ExpectedPeer.Member(CertificateRole.MANAGER, leader.value()))) {
       ClientResponse response =
-          client.call(request.method(), target.toString(), request.body(), TIMEOUT);
+          client.call(request.method(), target.toString(), headers, request.body(), TIMEOUT);
       return new ServerResponse(response.status(), response.contentType(), response.body());
     }
   }

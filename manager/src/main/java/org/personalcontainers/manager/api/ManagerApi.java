@@ -3,27 +3,36 @@ package org.personalcontainers.manager.api;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.user.PasswordHasher;
+import org.personalcontainers.manager.user.TokenService;
+import org.personalcontainers.manager.user.UserAuthenticator;
+import org.personalcontainers.manager.user.UserRepository;
+import org.personalcontainers.manager.user.UserRequestException;
+import org.personalcontainers.manager.user.UserService;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
-import org.personalcontainers.transport.identity.RemotePeer;
+import org.personalcontainers.transport.identity.ClusterCa;
 
 /** The manager's HTTP API, served on both the Unix socket and HTTPS. */
 public final class ManagerApi implements RequestHandler {
+  /** How long a follower waits for a credential that the leader may have just stored. */
+  private static final Duration REPLICATION_DELAY = Duration.ofSeconds(2);
+
+  private final ApiContext context;
+  private final UserAuthenticator authenticator;
   private final ApiRouter router;
 
   /** The services that the endpoints use. */
@@ -32,21 +41,24 @@ public final class ManagerApi implements RequestHandler {
       ClusterAccess cluster,
       Admissions admissions,
       JoinKeyService joinKeys,
-      Supplier<Optional<UserCertificateIssuer>> issuer,
+      Supplier<Optional<ClusterCa>> ca,
       StackLogSource logs,
       EventLog eventLog,
       ReconcileTracer tracer,
       InstantSource clock) {}
 
   public ManagerApi(Dependencies dependencies) {
-    this.router = new ApiRouter(routes(dependencies));
+    ClusterAccess cluster = dependencies.cluster();
+    UserRepository users =
+        new UserRepository(cluster::documents, cluster::write, dependencies.clock());
+    this.context = new ApiContext(cluster, dependencies.clock(), dependencies.eventLog());
+    this.authenticator = new UserAuthenticator(users);
+    this.router = new ApiRouter(routes(dependencies, context, users), authenticator::refresh);
   }
 
-  private static List<ApiRoute> routes(Dependencies dependencies) {
-    ApiContext context =
-        new ApiContext(dependencies.cluster(), dependencies.clock(), dependencies.eventLog());
-    EnrollmentRepository enrollments =
-        new EnrollmentRepository(dependencies.cluster(), dependencies.clock());
+  private static List<ApiRoute> routes(
+      Dependencies dependencies, ApiContext context, UserRepository users) {
+    PasswordHasher passwords = new PasswordHasher(dependencies.clock());
     List<ApiRoute> routes = new ArrayList<>();
     routes.add(new ApiRoute(ApiEndpoints.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
     routes.addAll(new StatusEndpoints(context, dependencies.tracer(), dependencies.self()).all());
@@ -58,7 +70,13 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(new SecretEndpoints(context).all());
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
-    routes.addAll(new EnrollmentEndpoints(context, enrollments, dependencies.issuer()).all());
+    routes.addAll(
+        new UserEndpoints(
+                context,
+                new UserService(users, passwords),
+                new TokenService(users, passwords),
+                dependencies.ca())
+            .all());
     return List.copyOf(routes);
   }
 
@@ -78,65 +96,53 @@ public final class ManagerApi implements RequestHandler {
     return router;
   }
 
+  public UserAuthenticator authenticator() {
+    return authenticator;
+  }
+
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     try {
-      return handleAs(withoutForwardedUser(request), authenticate(request));
+      return handleAs(request, authenticate(request));
     } catch (ApiException e) {
       return e.toResponse();
     }
   }
 
-  /** Handles a request for a user whom another manager has already authenticated. */
-  public ServerResponse handleAs(ServerRequest request, String actor) throws InterruptedException {
-    String origin = request.origin().map(InetAddress::getHostAddress).orElse("local");
-    return router.handle(request, new Caller(actor, UserRole.ADMIN, origin));
+  /** Handles a request for a caller that this or another manager has already authenticated. */
+  public ServerResponse handleAs(ServerRequest request, Caller caller) throws InterruptedException {
+    return router.handle(request, caller);
   }
 
-  private static ServerRequest withoutForwardedUser(ServerRequest request) {
-    SortedMap<String, String> query = new TreeMap<>(request.query());
-    return query.remove("for") == null
-        ? request
-        : new ServerRequest(
-            request.method(), request.path(), query, request.body(), request.peer());
-  }
-
-  /**
-   * Returns the client's name as it is recorded in the history. File permissions control access to
-   * the Unix socket.
-   */
-  private static String authenticate(ServerRequest request) {
-    return switch (request.peer()) {
-      case RemotePeer.LocalUser user -> user.user();
-      case RemotePeer.Certified certified -> authorizeCertificate(certified, request);
-      case RemotePeer.Unauthenticated unauthenticated -> authorizeUnauthenticated(request);
-      case RemotePeer.Anonymous anonymous -> authorizeUnauthenticated(request);
-    };
-  }
-
-  /** A manager that forwards a request names the original user in the {@code for} parameter. */
-  private static String authorizeCertificate(RemotePeer.Certified peer, ServerRequest request) {
-    return switch (peer.role()) {
-      case USER -> peer.name();
-      case MANAGER ->
-          Optional.ofNullable(request.query().get("for")).orElse("manager on " + peer.name());
-      case AGENT, METRICS ->
-          throw ApiException.forbidden(
-              "a certificate with role "
-                  + peer.role().name().toLowerCase(Locale.ROOT)
-                  + " cannot access this endpoint",
-              "to get a user certificate, run: pcctl context add");
-    };
-  }
-
-  private static String authorizeUnauthenticated(ServerRequest request) {
-    if (ApiEndpoints.find(request.method(), request.path())
-        .filter(endpoint -> endpoint.role().isEmpty())
-        .isPresent()) {
-      return "anonymous";
+  /** Throws {@link ApiException} if the request has invalid credentials. */
+  Caller authenticate(ServerRequest request) throws InterruptedException {
+    ClusterAccess cluster = context.cluster();
+    long deadline = System.nanoTime() + REPLICATION_DELAY.toNanos();
+    while (true) {
+      long changes = cluster.changes();
+      try {
+        return authenticator.authenticate(request);
+      } catch (UserRequestException e) {
+        long left = deadline - System.nanoTime();
+        if (e.error().code() != ErrorCode.UNAUTHENTICATED) {
+          throw new ApiException(e.error());
+        }
+        checkUsersAreReadable();
+        if (left <= 0 || !(cluster.raftRole() instanceof RaftRole.Follower)) {
+          throw new ApiException(e.error());
+        }
+        cluster.awaitChange(changes, Duration.ofNanos(left));
+      }
     }
-    throw ApiException.forbidden(
-        "this endpoint requires a user certificate issued by this cluster",
-        "ask an operator to run: pcctl cluster invite NAME; then run here: pcctl context add");
+  }
+
+  /** A manager that cannot read the users must not report valid credentials as invalid. */
+  private void checkUsersAreReadable() {
+    context.state();
+    if (context.cluster().missingKey().isPresent()) {
+      throw ApiException.unavailable(
+          "this manager cannot read the users because it does not have the encryption key",
+          "use another manager, or run pcctl on this node");
+    }
   }
 }

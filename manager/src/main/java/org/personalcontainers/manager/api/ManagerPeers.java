@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -38,9 +39,9 @@ public interface ManagerPeers {
    * exception other than {@link NotForwardedException}, the request may or may not have been
    * processed.
    *
-   * @param actor the client's name as it is recorded in the history
+   * @param caller the client, as this manager has authenticated it
    */
-  ServerResponse forward(NodeName target, ServerRequest request, String actor) throws IOException;
+  ServerResponse forward(NodeName target, ServerRequest request, Caller caller) throws IOException;
 
   /** Returns the peers of a standalone manager. */
   static ManagerPeers none() {
@@ -61,7 +62,7 @@ public interface ManagerPeers {
       }
 
       @Override
-      public ServerResponse forward(NodeName target, ServerRequest request, String actor)
+      public ServerResponse forward(NodeName target, ServerRequest request, Caller caller)
           throws NotForwardedException {
         throw new NotForwardedException("no other manager is connected");
       }

@@ -43,6 +43,9 @@ record SecretUpdater(ApiContext context, SecretName name) {
     context.lastPass();
     Optional<SecretRepository.StoredSecret> stored = repository().find(name);
     checkPrecondition(stored, precondition);
+    context
+        .stackAuthorizer(apiRequest)
+        .checkSecretChange(name, SecretUsage.of(context, context.state()).of(name).names());
     SecretRecord record = newRecord(validate(request), stored, apiRequest);
     if (hasSameValue(stored, record)) {
       return new SetSecretResult(name, Outcome.UNCHANGED, List.of(), List.of());

@@ -18,6 +18,7 @@ record StackStartStop(ApiContext context, StackUpdater updater) {
 
   DeployStackResult stop(ApiRequest apiRequest) throws InterruptedException {
     context.lastPass();
+    context.stackAuthorizer(apiRequest).checkChange(updater.name());
     return switch (updater.lookup().desired().orElseThrow(updater::notManaged)) {
       case DesiredStack.Removed removed -> throw updater.notManaged();
       case DesiredStack.Stopped stopped -> result(Outcome.UNCHANGED, stopped.content(), List.of());
@@ -58,6 +59,7 @@ record StackStartStop(ApiContext context, StackUpdater updater) {
 
   DeployStackResult start(ApiRequest apiRequest) throws InterruptedException {
     context.lastPass();
+    context.stackAuthorizer(apiRequest).checkChange(updater.name());
     return switch (updater.lookup().desired().orElseThrow(updater::notManaged)) {
       case DesiredStack.Removed removed -> throw updater.notManaged();
       case DesiredStack.Running run -> result(Outcome.UNCHANGED, run.content(), List.of());

@@ -32,6 +32,7 @@ record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup)
   DeployStackResult deploy(DeployStackRequest request, ApiRequest apiRequest)
       throws InterruptedException {
     context.lastPass();
+    context.stackAuthorizer(apiRequest).checkChange(name);
     DeployRequestParser.Parsed parsed = parser().parse(request, context.attribution(apiRequest));
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = new ArrayList<>(parsed.warnings());
@@ -81,6 +82,7 @@ record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup)
   /** Redeploys the revision before the current one. */
   DeployStackResult rollback(ApiRequest apiRequest) throws InterruptedException {
     context.lastPass();
+    context.stackAuthorizer(apiRequest).checkChange(name);
     // Read first, so that any concurrent deployment is detected at commit time.
     int next = context.stackRepository().nextNumber(name);
     if (lookup.currentContent().isEmpty()) {
@@ -166,10 +168,10 @@ record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup)
   private DeployStackResult submit(
       StackRevision revision, List<String> warnings, ApiRequest apiRequest)
       throws InterruptedException {
+    SecretReferences.Resolved resolved = resolveSecrets(context.stackRepository(), revision);
+    context.stackAuthorizer(apiRequest).checkContent(name, resolved.stack());
     DesiredStack.Running desired =
-        lookup
-            .desired(resolveSecrets(context.stackRepository(), revision))
-            .withSettings(revision.specSettings().content());
+        lookup.desired(resolved).withSettings(revision.specSettings().content());
     List<DeployStackResult.Service> services = lookup.changes(desired);
     boolean same =
         lookup.running().filter(run -> isSame(run, desired)).isPresent() && services.isEmpty();
@@ -240,6 +242,7 @@ record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup)
   /** Removes the stack. Stacks deployed outside of pcctl are rejected. */
   DeployStackResult remove(ApiRequest apiRequest) throws InterruptedException {
     context.lastPass();
+    context.stackAuthorizer(apiRequest).checkChange(name);
     if (lookup.currentContent().isEmpty()
         && lookup.observed().filter(StackStatus::isManaged).isEmpty()) {
       throw notManaged();

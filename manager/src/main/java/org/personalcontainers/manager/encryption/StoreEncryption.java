@@ -25,7 +25,7 @@ public final class StoreEncryption implements EncryptionKeyHolder {
       Set.of(
           "authority",
           "key",
-          "enrollment",
+          "user",
           "events",
           "stack",
           "secret",

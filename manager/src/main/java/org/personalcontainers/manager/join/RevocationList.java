@@ -14,7 +14,10 @@ import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
-/** The stored list of revoked keys, which belonged to removed or replaced nodes. */
+/**
+ * The stored list of revoked keys, which belonged to removed or replaced nodes, or to the metrics
+ * certificates of removed users.
+ */
 public final class RevocationList {
   private static final DocumentName NAME = new DocumentName("revoked-keys");
   private static final int PREFIX_LENGTH = 16;
@@ -46,6 +49,14 @@ public final class RevocationList {
    */
   public static DocumentWrite with(SortedMap<DocumentName, StoredDocument> all, String revoked) {
     return write(all, of(all).with(prefixOf(revoked)));
+  }
+
+  /** Revokes several keys. */
+  public static DocumentWrite with(
+      SortedMap<DocumentName, StoredDocument> all, List<KeyFingerprint> revoked) {
+    return write(
+        all,
+        of(all).with(new RevokedKeys(revoked.stream().map(KeyFingerprint::shortened).toList())));
   }
 
   /** Revokes one key and reinstates its replacement, which may have been revoked earlier. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -30,7 +31,6 @@ import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
-import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Serves {@code GET /metrics} for this manager without forwarding to the leader. Other requests and
@@ -43,14 +43,20 @@ public final class ManagerMetrics implements RequestHandler {
   private final ReconcileCounters counters;
   private final ClusterAccess cluster;
   private final InstantSource clock;
+  private final Predicate<ServerRequest> canRead;
   private final RequestHandler next;
   private Optional<Registry> registry = Optional.empty();
 
   public ManagerMetrics(
-      ReconcileCounters counters, ClusterAccess cluster, InstantSource clock, RequestHandler next) {
+      ReconcileCounters counters,
+      ClusterAccess cluster,
+      InstantSource clock,
+      Predicate<ServerRequest> canRead,
+      RequestHandler next) {
     this.counters = counters;
     this.cluster = cluster;
     this.clock = clock;
+    this.canRead = canRead;
     this.next = next;
   }
 
@@ -205,21 +211,7 @@ public final class ManagerMetrics implements RequestHandler {
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     boolean isScrape = request.method().equals("GET") && request.path().equals("/metrics");
-    return isScrape && canRead(request.peer()) ? scrape() : next.handle(request);
-  }
-
-  /** Clients of the Unix socket have full access. */
-  private static boolean canRead(RemotePeer peer) {
-    return switch (peer) {
-      case RemotePeer.LocalUser user -> true;
-      case RemotePeer.Certified member ->
-          switch (member.role()) {
-            case METRICS, USER -> true;
-            case AGENT, MANAGER -> false;
-          };
-      case RemotePeer.Unauthenticated unauthenticated -> false;
-      case RemotePeer.Anonymous anonymous -> false;
-    };
+    return isScrape && canRead.test(request) ? scrape() : next.handle(request);
   }
 
   private ServerResponse scrape() {

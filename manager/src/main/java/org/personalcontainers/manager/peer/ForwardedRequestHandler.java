@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.peer;
 
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -7,5 +8,5 @@ import org.personalcontainers.transport.http.ServerResponse;
 @FunctionalInterface
 public interface ForwardedRequestHandler {
   /** Can block for the duration of a long poll. */
-  ServerResponse handle(ServerRequest request, String user) throws InterruptedException;
+  ServerResponse handle(ServerRequest request, Caller caller) throws InterruptedException;
 }

@@ -12,6 +12,7 @@ import org.personalcontainers.manager.peer.PeerRequest.ForwardedResponse;
 import org.personalcontainers.manager.peer.PeerRequest.PeerState;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerRequestRejectedException;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -37,9 +38,9 @@ record PeerClient(PeerGroup group, NodeName peer) {
     call(new PeerRequest.AddEvents(events), new byte[0], EVENTS_TIMEOUT);
   }
 
-  ServerResponse forward(ServerRequest request, String user) throws IOException {
+  ServerResponse forward(ServerRequest request, Caller caller) throws IOException {
     PeerRequest forwarded =
-        new PeerRequest.Forward(request.method(), request.path(), request.query(), user);
+        new PeerRequest.Forward(request.method(), request.path(), request.query(), caller);
     try {
       PeerEnvelope response = call(forwarded, request.body(), FORWARD_TIMEOUT);
       ForwardedResponse header = ForwardedResponse.CODEC.read(response.header());

@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.manager.events.EventRecord;
+import org.personalcontainers.manager.user.Caller;
 
 /** A request from one manager to another. */
 public sealed interface PeerRequest {
@@ -31,9 +32,9 @@ public sealed interface PeerRequest {
   /**
    * A forwarded client request, followed by its body. The response is a {@link ForwardedResponse}.
    *
-   * @param user the client, as authenticated by the forwarding manager
+   * @param caller the client, as authenticated by the forwarding manager
    */
-  record Forward(String method, String path, SortedMap<String, String> query, String user)
+  record Forward(String method, String path, SortedMap<String, String> query, Caller caller)
       implements PeerRequest {
     public Forward {
       query = SortedCopies.copy(query);

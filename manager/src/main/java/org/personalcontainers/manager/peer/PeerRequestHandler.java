@@ -75,7 +75,7 @@ record PeerRequestHandler(
             body,
             new RemotePeer.Anonymous());
     try {
-      return forwardedHandler.handle(request, forwarded.user());
+      return forwardedHandler.handle(request, forwarded.caller());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return error(503, "the manager is shutting down");

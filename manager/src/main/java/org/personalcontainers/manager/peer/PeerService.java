@@ -25,6 +25,7 @@ import org.personalcontainers.manager.events.EventRecord;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerListener;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -222,9 +223,9 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   }
 
   @Override
-  public ServerResponse forward(NodeName to, ServerRequest request, String user)
+  public ServerResponse forward(NodeName to, ServerRequest request, Caller caller)
       throws IOException {
-    return client(to).forward(request, user);
+    return client(to).forward(request, caller);
   }
 
   /** Sends this manager's pending events to the leader. */

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.server;
 import java.util.Optional;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.manager.peer.ForwardedRequestHandler;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -15,9 +16,9 @@ final class DeferredRequestHandler implements ForwardedRequestHandler {
   }
 
   @Override
-  public ServerResponse handle(ServerRequest request, String user) throws InterruptedException {
+  public ServerResponse handle(ServerRequest request, Caller caller) throws InterruptedException {
     return delegate.isPresent()
-        ? delegate.get().handle(request, user)
+        ? delegate.get().handle(request, caller)
         : ServerResponse.error(
             ErrorCode.UNAVAILABLE,
             "the manager that received the forwarded request is still starting");

@@ -125,7 +125,9 @@ public final class Manager implements AutoCloseable {
     RequestHandler leaderForwarder =
         cloneDetector.guard(
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
-    RequestHandler routes = new ManagerMetrics(metrics, lifecycle, clock, leaderForwarder);
+    RequestHandler routes =
+        new ManagerMetrics(
+            metrics, lifecycle, clock, api.authenticator()::canReadMetrics, leaderForwarder);
 
     BoundedHttpServer socket =
         openSocket(
@@ -142,7 +144,10 @@ public final class Manager implements AutoCloseable {
             self::tls,
             ServerLimits.forDaemon(),
             RevocationFilter.withRateLimit(
-                new RateLimitFilter(System::nanoTime, Thread::sleep), self::revokedKeys, routes));
+                new RateLimitFilter(System::nanoTime, Thread::sleep),
+                api.authenticator()::isTrusted,
+                self::revokedKeys,
+                routes));
     List<Thread> backgroundTasks =
         List.of(
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.server;
 
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -16,12 +17,15 @@ import org.personalcontainers.transport.identity.RevokedKeys;
 record RevocationFilter(Supplier<RevokedKeys> revokedKeys, RequestHandler next)
     implements RequestHandler {
   /**
-   * Adds rate limiting for the network port, where unauthenticated clients can try enrollment
-   * codes.
+   * Adds rate limiting for the network port, where unauthenticated clients can try enrollment codes
+   * and passwords.
    */
   static RequestHandler withRateLimit(
-      RateLimitFilter rateLimiter, Supplier<RevokedKeys> revokedKeys, RequestHandler next) {
-    return rateLimiter.wrap(new RevocationFilter(revokedKeys, next));
+      RateLimitFilter rateLimiter,
+      Predicate<ServerRequest> exempt,
+      Supplier<RevokedKeys> revokedKeys,
+      RequestHandler next) {
+    return rateLimiter.wrap(new RevocationFilter(revokedKeys, next), exempt);
   }
 
   @Override

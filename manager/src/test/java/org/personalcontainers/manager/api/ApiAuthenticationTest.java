@@ -8,22 +8,25 @@ import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
+import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;
 import org.personalcontainers.transport.http.RequestTarget;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -41,8 +44,9 @@ class ApiAuthenticationTest {
   private static final TlsChannelBinding EXPORTER = new TlsChannelBinding(new byte[32]);
 
   private final TlsIdentity user = TlsIdentity.selfSigned("anna");
-  private final ApiFixture fixture = ApiFixture.of("nothing-to-do");
-  private final ManagerApi api = fixture.api();
+  private final UserApiFixture users = new UserApiFixture("nothing-to-do");
+  private final ApiFixture fixture = users.fixture();
+  private final ManagerApi api = users.api();
 
   @Test
   void codeIsValidOnceAndForOneHour() throws InterruptedException {
@@ -134,10 +138,10 @@ class ApiAuthenticationTest {
     }
 
     @Override
-    public ServerResponse forward(NodeName to, ServerRequest request, String actor)
+    public ServerResponse forward(NodeName to, ServerRequest request, Caller caller)
         throws IOException {
       try {
-        return api.handleAs(request, actor);
+        return api.handleAs(request, caller);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new IOException("interrupted", e);
@@ -146,10 +150,12 @@ class ApiAuthenticationTest {
   }
 
   private Enrollment.Created createEnrollment(String name) throws InterruptedException {
-    byte[] body =
-        JsonCodec.of(Enrollment.Request.class)
-            .write(new Enrollment.Request(new UserName(name), Optional.empty()));
-    return read(Enrollment.Created.class, call("POST", RequestTarget.of("/v1/enrollments"), body));
+    users.send(
+        UserApiFixture.ROOT,
+        ApiEndpoints.ADD_USER
+            .with(ApiParameters.USER, new UserName(name))
+            .withBody(new UserList.AddRequest(UserRole.ADMIN, Enrollment.Purpose.API)));
+    return users.ok(UserApiFixture.ROOT, UserApiFixture.enrollment(name, Enrollment.Purpose.API));
   }
 
   private String proof(EnrollmentCode code) {
@@ -172,36 +178,12 @@ class ApiAuthenticationTest {
     RemotePeer unauthenticated =
         new RemotePeer.Unauthenticated(key, KeyFingerprint.of(key), EXPORTER);
     return api.handle(
-        new ServerRequest("POST", "/v1/users", new TreeMap<>(), body, unauthenticated));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "GET, /v1/status",
-    "PUT, /v1/spec",
-    "POST, /v1/enrollments",
-    "DELETE, /v1/nodes/pi1",
-    "POST, /v1/approvals/x",
-    "GET, /v1/keys"
-  })
-  void rejectsAnonymousAgentAndMetricsClients(String method, String path)
-      throws InterruptedException {
-    KeyFingerprint key = new KeyFingerprint("ab".repeat(32));
-    for (RemotePeer peer :
-        List.of(
-            new RemotePeer.Anonymous(),
-            new RemotePeer.Certified(CertificateRole.AGENT, "pi1", key),
-            new RemotePeer.Certified(CertificateRole.METRICS, "grafana", key))) {
-      ServerRequest request = new ServerRequest(method, path, new TreeMap<>(), new byte[0], peer);
-      assertEquals(403, api.handle(request).status(), peer.toString());
-    }
+        new ServerRequest("POST", "/v1/enrollments", new TreeMap<>(), body, unauthenticated));
   }
 
   @Test
   void recordsCertificateUserInHistory() throws InterruptedException {
-    RemotePeer berta =
-        new RemotePeer.Certified(
-            CertificateRole.USER, "berta", new KeyFingerprint("ab".repeat(32)));
+    RemotePeer berta = users.add("berta", UserRole.ADMIN).peer();
     SpecRevision old = spec();
     byte[] body =
         JsonCodec.of(SpecRevision.class)

@@ -2,30 +2,26 @@ package org.personalcontainers.manager.api;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
-import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.events.EventLog;
-import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
 /** The real API over an in-memory cluster. */
-public final class ApiFixture implements Admissions, JoinKeyService, UserCertificateIssuer {
+public final class ApiFixture implements Admissions, JoinKeyService {
   public static final NodeName PI1 = new NodeName("pi1");
 
   private static final JoinKeyId KEY = new JoinKeyId("4f7a09c1deadbeef");
@@ -98,7 +94,7 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
             cluster,
             this,
             this,
-            () -> Optional.of(this),
+            () -> Optional.of(ca),
             (node, target) -> logs.read(node, target),
             eventLog,
             tracer,
@@ -158,15 +154,5 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
     }
     revoked.add(key);
     return new RevokeResult.Done();
-  }
-
-  @Override
-  public String caCertificate() {
-    return CertificatePemCodec.encode(ca.certificate());
-  }
-
-  @Override
-  public String issue(UserName name, Enrollment.Role role, PublicKey key) {
-    return new ClusterCaUserIssuer(ca, () -> now).issue(name, role, key);
   }
 }

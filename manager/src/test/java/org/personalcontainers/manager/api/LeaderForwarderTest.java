@@ -123,7 +123,7 @@ class LeaderForwarderTest {
                       peer.name(),
                       request.method(),
                       request.path(),
-                      request.query().get("for")));
+                      fixture.api().authenticate(request).name()));
           return ServerResponse.text(200, "from the leader");
         });
   }

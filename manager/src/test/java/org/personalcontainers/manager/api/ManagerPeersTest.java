@@ -29,6 +29,7 @@ import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.ClusterTls;
@@ -57,12 +58,12 @@ class ManagerPeersTest {
     }
 
     @Override
-    public ServerResponse forward(NodeName to, ServerRequest request, String actor)
+    public ServerResponse forward(NodeName to, ServerRequest request, Caller caller)
         throws IOException {
       if (busy) {
         throw new NotForwardedException("too many requests");
       }
-      forwarded.add(actor + " to " + to + ": " + request.method() + " " + request.path());
+      forwarded.add(caller.name() + " to " + to + ": " + request.method() + " " + request.path());
       return ServerResponse.text(200, "from the leader");
     }
   }

@@ -52,9 +52,20 @@ final class StackApiFixture {
   private static final RemotePeer ANNA = new RemotePeer.LocalUser("anna", "pcctl");
   private static final String FOLDER = "stack-runs";
 
-  private final ApiFixture fixture = ApiFixture.of(FOLDER);
+  private final UserApiFixture users = new UserApiFixture(FOLDER);
+  private final ApiFixture fixture = users.fixture();
   private final FakeClusterAccess cluster = fixture.cluster();
-  private final ManagerApi api = fixture.api();
+  private final ManagerApi api = users.api();
+  private RemotePeer client = ANNA;
+
+  UserApiFixture users() {
+    return users;
+  }
+
+  /** Sends all later requests as this client. */
+  void actAs(UserApiFixture.Client other) {
+    client = other.peer();
+  }
 
   FakeClusterAccess cluster() {
     return cluster;
@@ -303,6 +314,6 @@ final class StackApiFixture {
 
   private ServerResponse call(String method, RequestTarget target, byte[] body)
       throws InterruptedException {
-    return api.handle(new ServerRequest(method, target.path(), target.query(), body, ANNA));
+    return api.handle(new ServerRequest(method, target.path(), target.query(), body, client));
   }
 }

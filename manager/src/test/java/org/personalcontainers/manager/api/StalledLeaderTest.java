@@ -21,6 +21,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.InMemoryRaftGroup;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -54,7 +55,7 @@ class StalledLeaderTest {
     }
 
     @Override
-    public ServerResponse forward(NodeName to, ServerRequest request, String actor)
+    public ServerResponse forward(NodeName to, ServerRequest request, Caller caller)
         throws NotForwardedException {
       throw new NotForwardedException("no other manager is connected");
     }

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -38,7 +39,7 @@ record UnresponsiveLeader(NodeName node, CompletableFuture<Thread> forwardingThr
   }
 
   @Override
-  public ServerResponse forward(NodeName to, ServerRequest request, String actor)
+  public ServerResponse forward(NodeName to, ServerRequest request, Caller caller)
       throws NotForwardedException {
     forwardingThread.complete(Thread.currentThread());
     try {

@@ -137,7 +137,7 @@ class StoreEncryptionTest {
   @Test
   void encryptsEnrollment() throws IOException {
     StoreEncryption encryption = bootstrap();
-    DocumentName enrollment = new DocumentName("enrollment/4f7a09c1deadbeef");
+    DocumentName enrollment = new DocumentName("user/anna");
     encryption.store().commit(1, List.of(put(enrollment, VALUE)));
     assertFalse(raw.get(enrollment).filter(StoreEncryptionTest::containsPlaintext).isPresent());
     assertEquals(Optional.of(VALUE), read(encryption.store(), enrollment));

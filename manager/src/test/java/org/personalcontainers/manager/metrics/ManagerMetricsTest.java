@@ -40,8 +40,6 @@ import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
-import org.personalcontainers.transport.identity.CertificateRole;
-import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 class ManagerMetricsTest {
@@ -57,7 +55,11 @@ class ManagerMetricsTest {
       new ReconcileCounters(new ReconcileRecorder(new EventLog(PI3, InstantSource.system())));
   private final ManagerMetrics metrics =
       new ManagerMetrics(
-          counters, cluster, () -> NOW, request -> ServerResponse.text(403, "next handler"));
+          counters,
+          cluster,
+          () -> NOW,
+          request -> request.peer().equals(ROOT),
+          request -> ServerResponse.text(403, "next handler"));
 
   @BeforeEach
   void storeCertificate() {
@@ -80,10 +82,6 @@ class ManagerMetricsTest {
 
   private String scrape() throws InterruptedException {
     return new String(send(ROOT).body(), StandardCharsets.UTF_8);
-  }
-
-  private static RemotePeer member(CertificateRole role) {
-    return new RemotePeer.Certified(role, "prometheus", new KeyFingerprint("ab".repeat(32)));
   }
 
   private void assertMetric(String line) throws InterruptedException {
@@ -146,6 +144,7 @@ class ManagerMetricsTest {
             counters,
             FakeClusterAccess.of(Path.of("src/test/resources/plans/nothing-to-do")),
             () -> NOW,
+            _ -> true,
             request -> ServerResponse.text(403, "next handler"));
     ServerRequest scrapeRequest =
         new ServerRequest("GET", "/metrics", new TreeMap<>(), new byte[0], ROOT);
@@ -163,11 +162,8 @@ class ManagerMetricsTest {
   }
 
   @Test
-  void allowsOnlyMetricsAndUserRoles() throws Exception {
-    assertEquals(200, send(member(CertificateRole.METRICS)).status());
-    assertEquals(200, send(member(CertificateRole.USER)).status());
-    assertEquals(403, send(member(CertificateRole.AGENT)).status());
-    assertEquals(403, send(member(CertificateRole.MANAGER)).status());
+  void passesUnauthorizedScrapeToNextHandler() throws Exception {
+    assertEquals(200, send(ROOT).status());
     assertEquals(403, send(new RemotePeer.Anonymous()).status());
   }
 }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
@@ -38,6 +39,7 @@ import org.personalcontainers.manager.peer.jgroups.PeerAddress;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerListener;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificateRole;
@@ -83,7 +85,7 @@ class PeerServiceTest {
                   keyHolder,
                   () -> lastPass,
                   (request, user) ->
-                      ServerResponse.text(200, node + " handled a request for " + user),
+                      ServerResponse.text(200, node + " handled a request for " + user.name()),
                   connector,
                   logs::add),
               () -> Optional.of(config()));
@@ -208,12 +210,15 @@ class PeerServiceTest {
     assertTrue(one.hasEvent(event.message()));
     eventually("the view change is recorded", () -> one.hasEvent("connected managers: pi1, pi2"));
 
-    ServerResponse response = two.service().forward(PI1, get(), "anna");
+    ServerResponse response =
+        two.service().forward(PI1, get(), new Caller("anna", UserRole.ADMIN, "local"));
     assertEquals(
         "pi1 handled a request for anna", new String(response.body(), StandardCharsets.UTF_8));
     assertThrows(
         ManagerPeers.NotForwardedException.class,
-        () -> two.service().forward(new NodeName("pi7"), get(), "anna"));
+        () ->
+            two.service()
+                .forward(new NodeName("pi7"), get(), new Caller("anna", UserRole.ADMIN, "local")));
   }
 
   @Test
@@ -243,7 +248,7 @@ class PeerServiceTest {
           () -> one.hasEventContaining("manager cannot connect to the other managers"));
       assertThrows(
           ManagerPeers.NotForwardedException.class,
-          () -> one.service().forward(PI2, get(), "anna"));
+          () -> one.service().forward(PI2, get(), new Caller("anna", UserRole.ADMIN, "local")));
     }
     TestManager two = new TestManager(PI2);
     two.start();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -57,6 +58,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -175,7 +177,7 @@ final class ClusterGrowthTest {
     return new ClusterRuntime.Remotes(
         new PeerDiscovery(peerPort),
         (request, user) ->
-            ServerResponse.text(200, node + " handled " + request.path() + " for " + user),
+            ServerResponse.text(200, node + " handled " + request.path() + " for " + user.name()),
         request -> new AcmeResponse.Inconclusive("no ACME server in this test"));
   }
 
@@ -271,7 +273,8 @@ final class ClusterGrowthTest {
             new byte[0],
             new RemotePeer.LocalUser("anna", "pcctl"));
     return new String(
-        follower.peers().forward(PI1, request, "anna").body(), StandardCharsets.UTF_8);
+        follower.peers().forward(PI1, request, new Caller("anna", UserRole.ADMIN, "local")).body(),
+        StandardCharsets.UTF_8);
   }
 
   /** Adding a member again shows whether it is a voter. Only the leader can do that. */

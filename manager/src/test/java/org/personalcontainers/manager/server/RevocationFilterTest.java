@@ -25,6 +25,7 @@ class RevocationFilterTest {
   private final RequestHandler handler =
       RevocationFilter.withRateLimit(
           new RateLimitFilter(() -> 0, _ -> {}),
+          request -> request.peer().equals(ANNA),
           () -> RevokedKeys.NONE,
           _ -> {
             handled++;
@@ -34,7 +35,9 @@ class RevocationFilterTest {
   private int statusFor(RemotePeer peer) throws InterruptedException {
     Optional<InetAddress> origin = Optional.of(InetAddress.ofLiteral("192.168.1.99"));
     return handler
-        .handle(new ServerRequest("POST", "/v1/users", new TreeMap<>(), new byte[0], peer, origin))
+        .handle(
+            new ServerRequest(
+                "POST", "/v1/enrollments", new TreeMap<>(), new byte[0], peer, origin))
         .status();
   }
 

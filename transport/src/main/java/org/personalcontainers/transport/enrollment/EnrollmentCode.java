@@ -42,8 +42,8 @@ public final class EnrollmentCode {
     String digits = text.strip().replace("-", "").toLowerCase(Locale.ROOT);
     if (!PATTERN.matcher(digits).matches()) {
       throw new IllegalArgumentException(
-          "an enrollment code has 32 hexadecimal digits; copy it from the output of pcctl cluster"
-              + " invite");
+          "an enrollment code has 32 hexadecimal digits; copy it from the output of pcctl user"
+              + " add");
     }
     return new EnrollmentCode(digits);
   }

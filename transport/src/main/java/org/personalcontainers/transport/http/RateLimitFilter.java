@@ -3,6 +3,7 @@ package org.personalcontainers.transport.http;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Rate-limits unauthenticated requests, per address and in total, before they are parsed. Members
@@ -46,8 +47,14 @@ public final class RateLimitFilter {
 
   /** Applies the rate limit to a handler. */
   public RequestHandler wrap(RequestHandler handler) {
+    return wrap(handler, request -> request.peer().isAuthenticated());
+  }
+
+  /** Applies the rate limit to the requests that are not exempt. */
+  public RequestHandler wrap(RequestHandler handler, Predicate<ServerRequest> exempt) {
     return request -> {
-      Duration wait = request.peer().isAuthenticated() ? Duration.ZERO : tryAcquire(request);
+      Duration wait = exempt.test(request) ? Duration.ZERO : tryAcquire(request);
+
       return wait.isZero() ? handler.handle(request) : reject(wait);
     };
   }

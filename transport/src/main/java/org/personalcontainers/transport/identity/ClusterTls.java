@@ -43,8 +43,19 @@ public final class ClusterTls {
   private final Optional<PeerAuthenticator> authenticator;
 
   private ClusterTls(TlsIdentity identity, InstantSource clock, Supplier<RevokedKeys> revoked) {
+    this(identity, PeerAuthenticator.of(identity, clock, revoked));
+  }
+
+  private ClusterTls(TlsIdentity identity, Optional<PeerAuthenticator> authenticator) {
     this.key = new IdentityKeyManager(identity);
-    this.authenticator = PeerAuthenticator.of(identity, clock, revoked);
+    this.authenticator = authenticator;
+  }
+
+  /** Creates an instance for a client that knows the cluster CA but has no certificate from it. */
+  public static ClusterTls trusting(X509Certificate ca) {
+    return new ClusterTls(
+        TlsIdentity.selfSigned("anonymous"),
+        PeerAuthenticator.of(ca, InstantSource.system(), () -> RevokedKeys.NONE));
   }
 
   public static ClusterTls of(TlsIdentity identity) {

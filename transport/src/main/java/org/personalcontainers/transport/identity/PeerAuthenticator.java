@@ -49,13 +49,15 @@ final class PeerAuthenticator {
    */
   static Optional<PeerAuthenticator> of(
       TlsIdentity identity, InstantSource clock, Supplier<RevokedKeys> revoked) {
-    return identity
-        .caCertificate()
-        .flatMap(
-            ca ->
-                CertificateSubject.of(ca.getSubjectX500Principal())
-                    .filter(CertificateSubject::isCa)
-                    .map(subject -> new PeerAuthenticator(ca, subject, clock, revoked)));
+    return identity.caCertificate().flatMap(ca -> of(ca, clock, revoked));
+  }
+
+  /** Returns empty if the certificate is not that of a cluster CA. */
+  static Optional<PeerAuthenticator> of(
+      X509Certificate ca, InstantSource clock, Supplier<RevokedKeys> revoked) {
+    return CertificateSubject.of(ca.getSubjectX500Principal())
+        .filter(CertificateSubject::isCa)
+        .map(subject -> new PeerAuthenticator(ca, subject, clock, revoked));
   }
 
   /** Returns the member that the certificate identifies, or empty if it is invalid or revoked. */

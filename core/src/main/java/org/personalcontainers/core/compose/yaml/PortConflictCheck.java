@@ -32,6 +32,10 @@ final class PortConflictCheck {
     return port;
   }
 
+  static boolean isReserved(Protocol protocol, Range range) {
+    return ReservedPorts.findOverlap(protocol, range).isPresent();
+  }
+
   private void publish(Protocol protocol, PublishedPort next) {
     ReservedPorts.findOverlap(protocol, next.range())
         .ifPresentOrElse(ports -> reject(next, ports), () -> register(protocol, next));

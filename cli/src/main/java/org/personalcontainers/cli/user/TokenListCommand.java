@@ -1,0 +1,58 @@
+package org.personalcontainers.cli.user;
+
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.personalcontainers.cli.client.ApiGetCommand;
+import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.TokenList;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code pcctl token ls}. */
+final class TokenListCommand implements ApiGetCommand<TokenList> {
+  @Override
+  public String name() {
+    return "ls";
+  }
+
+  @Override
+  public String summary() {
+    return "List API tokens";
+  }
+
+  @Override
+  public CommandSpec spec() {
+    return ApiGetCommand.helpPage(
+        this,
+        "pcctl token ls [--output FORMAT]",
+        List.of("Admins see the tokens of all users. Other users see their own."),
+        List.of("pcctl token ls"));
+  }
+
+  @Override
+  public ApiCall<NoBody, TokenList> request(ParseResult args) {
+    return ApiEndpoints.LIST_TOKENS.call();
+  }
+
+  @Override
+  public List<TextTable> tables(TokenList response) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("ID", "USER", "ROLE", "KIND", "CREATED", "EXPIRES"));
+    for (TokenList.Token token : response.tokens()) {
+      rows.add(
+          List.of(
+              token.id(),
+              token.user().value(),
+              token.role().label(),
+              token.kind().name().toLowerCase(Locale.ROOT),
+              token.createdAt().truncatedTo(ChronoUnit.SECONDS).toString(),
+              token.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString()));
+    }
+    return List.of(new TextTable(rows));
+  }
+}

@@ -1,0 +1,59 @@
+package org.personalcontainers.core.api;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The unexpired bearer tokens that the client can manage. */
+public record TokenList(List<Token> tokens) {
+  public TokenList {
+    tokens = List.copyOf(tokens);
+  }
+
+  /** How a token was created. */
+  public enum Kind {
+    /** With {@code pcctl token create}. */
+    API,
+    /** By logging in with a password. */
+    SESSION
+  }
+
+  /**
+   * A token without its secret.
+   *
+   * @param role the lower of the token's role and the current role of its user
+   */
+  public record Token(
+      String id, UserName user, UserRole role, Kind kind, Instant createdAt, Instant expiresAt) {}
+
+  /**
+   * A request for a token.
+   *
+   * @param user defaults to the client's user
+   * @param role defaults to the highest role that both the user and the client have
+   * @param ttlSeconds defaults to 90 days, or less if the client's own token expires earlier
+   */
+  public record CreateRequest(
+      Optional<UserName> user, Optional<UserRole> role, Optional<Long> ttlSeconds) {}
+
+  /** A request for a session token. */
+  public record LoginRequest(UserName name, String password) {
+    @Override
+    public String toString() {
+      return "LoginRequest[" + name + "]";
+    }
+  }
+
+  /**
+   * A new token. The secret cannot be retrieved later.
+   *
+   * @param secret the value for {@code Authorization: Bearer}; empty for a dry run
+   * @param ca the cluster CA certificate, in PEM
+   */
+  public record Created(Token token, String secret, String ca) {
+    @Override
+    public String toString() {
+      return "Created[" + token + "]";
+    }
+  }
+}

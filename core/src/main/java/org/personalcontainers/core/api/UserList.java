@@ -1,0 +1,41 @@
+package org.personalcontainers.core.api;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The users of the cluster, sorted by name. */
+public record UserList(List<User> users) {
+  public UserList {
+    users = List.copyOf(users);
+  }
+
+  /**
+   * A user and the number of its valid credentials.
+   *
+   * @param role empty if the stored user cannot be read; such a user can only be removed
+   */
+  public record User(
+      UserName name, Optional<UserRole> role, int certificates, int tokens, boolean hasPassword) {}
+
+  /**
+   * A new user.
+   *
+   * @param purpose what the first certificate is for
+   */
+  public record AddRequest(UserRole role, Enrollment.Purpose purpose) {}
+
+  /** A user's new role. */
+  public record RoleChange(UserRole role) {}
+
+  /**
+   * A user's new password.
+   *
+   * @param currentPassword required if the client authenticates with a token
+   */
+  public record PasswordChange(String password, Optional<String> currentPassword) {
+    @Override
+    public String toString() {
+      return "PasswordChange[***]";
+    }
+  }
+}

@@ -1,0 +1,241 @@
+package org.personalcontainers.core.compose.yaml;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.ContentHashedName;
+import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.ResourceName;
+import org.personalcontainers.core.compose.ServiceMount;
+import org.personalcontainers.core.compose.ServicePort;
+import org.personalcontainers.core.compose.ServicePort.Range;
+import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NetworkSpec;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.KeyPath;
+
+/**
+ * Finds the settings of a stack that give its services access to the host or to other stacks. It
+ * reads the rendered file, so variables are resolved, and keys that swarm does not support (such as
+ * privileged, devices, pid and security_opt) have already been removed.
+ *
+ * @param protectedPaths directories on the cluster volumes that count as host paths
+ */
+public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> protectedPaths) {
+  /** Kubernetes' safe sysctls, and the listen backlog. */
+  private static final Pattern SAFE_SYSCTL =
+      Pattern.compile(
+          "kernel\\.shm_rmid_forced|net\\.core\\.somaxconn|net\\.ipv4\\.(ip_local_port_range"
+              + "|ip_local_reserved_ports|ip_unprivileged_port_start|ping_group_range"
+              + "|tcp_(syncookies|fin_timeout|keepalive_(time|intvl|probes)|[rw]mem))");
+
+  /** The other drivers make the Docker daemon connect to an address or socket of the host. */
+  private static final Set<String> SAFE_LOG_DRIVERS =
+      Set.of("json-file", "local", "journald", "none");
+
+  private static final Set<String> SAFE_MOUNT_TYPES = Set.of("volume", "bind", "tmpfs");
+  private static final List<Range> INGRESS_PORTS = List.of(new Range(80, 80), new Range(443, 443));
+
+  public ComposePrivileges {
+    protectedPaths = List.copyOf(protectedPaths);
+  }
+
+  /** Returns one line for each privileged setting. An unreadable file counts as privileged. */
+  public List<String> find(RenderedStack rendered) {
+    if (!(ComposeYaml.parse("stack", rendered.compose(), VariableValues.NONE)
+        instanceof ComposeParseResult.Parsed(ComposeFile file, var _))) {
+      return List.of("this manager cannot parse the stored compose file");
+    }
+    ComposeNode root = new ComposeNode(KeyPath.ROOT, file.document());
+    List<String> found = new ArrayList<>();
+    for (ComposeService service : file.services().values()) {
+      ComposeNode node = root.descendant("services", service.name().value()).orElseThrow();
+      Stream.of(
+              options(node),
+              service.resources().mounts().stream().flatMap(mount -> mount(root, mount)),
+              StackNetworks.used(service).stream().flatMap(key -> network(root, key)),
+              service.resources().ports().stream().flatMap(ComposePrivileges::port),
+              grants(root, "configs", service.references().configs(), rendered.configs()),
+              grants(root, "secrets", service.references().secrets(), rendered.secrets()))
+          .flatMap(settings -> settings)
+          .forEach(setting -> found.add("service \"" + service.name() + "\": " + setting));
+    }
+    return found;
+  }
+
+  /** Returns the host paths that the stack mounts. */
+  public static List<Path> bindSources(RenderedStack rendered) {
+    return ComposeYaml.parse("stack", rendered.compose(), VariableValues.NONE)
+            instanceof ComposeParseResult.Parsed(ComposeFile file, var _)
+        ? file.services().values().stream()
+            .flatMap(service -> service.resources().mounts().stream())
+            .flatMap(
+                mount ->
+                    mount instanceof ServiceMount.HostBind(String source, var _)
+                        ? normalize(source).stream()
+                        : Stream.empty())
+            .toList()
+        : List.of();
+  }
+
+  private static Stream<String> options(ComposeNode service) {
+    List<String> found = new ArrayList<>();
+    items(service, "cap_add")
+        .forEach(item -> found.add("cap_add: " + item.text().orElse("") + " adds a capability"));
+    ComposeLabels.of(service.child("sysctls")).keySet().stream()
+        .filter(name -> !SAFE_SYSCTL.matcher(name).matches())
+        .forEach(name -> found.add("sysctls: " + name + " is not a safe kernel parameter"));
+    text(service, "logging", "driver")
+        .filter(driver -> !SAFE_LOG_DRIVERS.contains(driver))
+        .ifPresent(driver -> found.add("logging: driver " + driver + " runs on the host"));
+    items(service, "volumes").stream()
+        .flatMap(mount -> text(mount, "type").stream())
+        .filter(type -> !SAFE_MOUNT_TYPES.contains(type))
+        .forEach(type -> found.add("volumes: type " + type + " is not volume, bind or tmpfs"));
+    service.child("networks").map(ComposeNode::entries).orElse(List.of()).stream()
+        .filter(entry -> service.descendant("networks", entry.key(), "driver_opts").isPresent())
+        .forEach(entry -> found.add("networks: " + entry.key() + " has driver_opts"));
+    return found.stream();
+  }
+
+  private Stream<String> mount(ComposeNode root, ServiceMount mount) {
+    Optional<String> problem =
+        switch (mount) {
+          case ServiceMount.HostBind(String source, var _) -> bind(source);
+          case ServiceMount.LocalBind(var source, var _) -> bind(source.toString());
+          case ServiceMount.Volume(var key, var _) ->
+              key.flatMap(name -> root.descendant("volumes", name.value())).flatMap(this::volume);
+          case ServiceMount.Ephemeral _ -> Optional.empty();
+        };
+    return problem.map(text -> "volumes: " + text).stream();
+  }
+
+  private Optional<String> bind(String source) {
+    Optional<Path> path = normalize(source).filter(this::isOnClusterVolume);
+    if (path.isEmpty()) {
+      return Optional.of(source + " is a host path outside the cluster's volumes");
+    }
+    return protectedPaths.stream()
+        .filter(other -> other.startsWith(path.get()) || path.get().startsWith(other))
+        .findFirst()
+        .map(other -> source + " gives access to " + other + ", which is reserved for admins");
+  }
+
+  /** Swarm expands Go templates in a mount source, so such a path is unknown here. */
+  private static Optional<Path> normalize(String source) {
+    try {
+      return source.contains("{{") ? Optional.empty() : Optional.of(Path.of(source).normalize());
+    } catch (InvalidPathException e) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean isOnClusterVolume(Path path) {
+    return spec.storage().volumes().values().stream()
+        .anyMatch(volume -> path.startsWith(volume.mount().value()));
+  }
+
+  /** Docker reuses an existing volume with the options that it was created with. */
+  private Optional<String> volume(ComposeNode volume) {
+    String key = volume.path().last();
+    if (volume.child("driver_opts").isPresent()
+        || !text(volume, "driver").orElse("local").equals("local")) {
+      return Optional.of(key + " has a driver or driver_opts, which can mount any host path");
+    }
+    return isExternal(volume) || hasForeignName(volume)
+        ? Optional.of(key + " is external, or its name does not start with " + stack + "_")
+        : Optional.empty();
+  }
+
+  private Stream<String> network(ComposeNode root, ResourceName key) {
+    return root
+        .descendant("networks", key.value())
+        .flatMap(node -> networkDefinition(node, key))
+        .stream()
+        .map(text -> "networks: " + text);
+  }
+
+  private Optional<String> networkDefinition(ComposeNode network, ResourceName key) {
+    if (isExternal(network)) {
+      return names(network, key).stream()
+          .filter(name -> !isClusterOverlay(name))
+          .findFirst()
+          .map(name -> name + " is not an overlay network from cluster.yml");
+    }
+    boolean plain =
+        text(network, "driver").orElse("overlay").equals("overlay")
+            && Set.of("encrypted")
+                .containsAll(ComposeLabels.of(network.child("driver_opts")).keySet());
+    if (!plain) {
+      return Optional.of(key + " has a driver other than overlay, or driver_opts");
+    }
+    return hasForeignName(network)
+        ? Optional.of(key + " has a name that does not start with " + stack + "_")
+        : Optional.empty();
+  }
+
+  private boolean isClusterOverlay(String name) {
+    return spec.networks().values().stream()
+        .anyMatch(net -> net instanceof NetworkSpec.Overlay && net.name().value().equals(name));
+  }
+
+  private static Stream<String> port(ServicePort port) {
+    return port.published().stream()
+        .filter(
+            range ->
+                PortConflictCheck.isReserved(port.protocol(), range)
+                    || INGRESS_PORTS.stream().anyMatch(range::overlaps))
+        .map(range -> "ports: " + range + " takes over a port of the ingress or the host");
+  }
+
+  /** Rendering turns the stack's own configs and secrets into external references too. */
+  private static Stream<String> grants(
+      ComposeNode root,
+      String section,
+      Set<ResourceName> keys,
+      Map<ContentHashedName, SwarmConfigOrSecret> own) {
+    List<String> ownNames = own.keySet().stream().map(ContentHashedName::value).toList();
+    return keys.stream()
+        .filter(
+            key ->
+                root.descendant(section, key.value())
+                    .filter(node -> ownNames.containsAll(names(node, key)))
+                    .isEmpty())
+        .map(key -> section + ": " + key + " is neither part of this stack nor a cluster secret");
+  }
+
+  private static boolean isExternal(ComposeNode node) {
+    return node.child("external").filter(external -> !external.hasText("false")).isPresent();
+  }
+
+  private boolean hasForeignName(ComposeNode node) {
+    return text(node, "name").filter(name -> !name.startsWith(stack + "_")).isPresent();
+  }
+
+  /** Returns every name that Docker may use for an external object. */
+  private static List<String> names(ComposeNode node, ResourceName key) {
+    List<String> names =
+        Stream.concat(text(node, "name").stream(), text(node, "external", "name").stream())
+            .toList();
+    return names.isEmpty() ? List.of(key.value()) : names;
+  }
+
+  private static Optional<String> text(ComposeNode node, String... keys) {
+    return node.descendant(keys).flatMap(ComposeNode::text);
+  }
+
+  private static List<ComposeNode> items(ComposeNode node, String key) {
+    return node.child(key).map(ComposeNode::items).orElse(List.of());
+  }
+}

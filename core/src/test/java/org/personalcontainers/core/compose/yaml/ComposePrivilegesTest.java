@@ -1,0 +1,136 @@
+package org.personalcontainers.core.compose.yaml;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.RenderResult;
+import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
+import org.personalcontainers.core.spec.yaml.ClusterYaml;
+
+class ComposePrivilegesTest {
+  private static final StackName STACK = new StackName("blog");
+  private static final String CLUSTER =
+      """
+      cluster: home
+      nodes: {pi1: {address: 192.168.1.11}}
+      networks:
+        lan: {driver: macvlan, subnet: 192.168.1.0/24, gateway: 192.168.1.1, parent: eth0, pool: 192.168.1.208/28}
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          volumes: [/var/run/docker.sock:/s] | | /var/run/docker.sock is a host path
+          volumes: ["/run/personal-containers/ingress:/s:ro"] | | ingress is a host path
+          volumes: [/opt/docker/../../etc:/s] | | etc is a host path
+          volumes: [/opt/docker2/x:/s] | | /opt/docker2/x is a host path
+          volumes: [{type: bind, source: /, target: /s}] | | / is a host path
+          volumes: ["/opt/docker/{{.Service.Labels.up}}:/s"] | | is a host path
+          volumes: ["${DIR}:/s"] | | /etc is a host path
+          volumes: [/opt/docker:/s] | | gives access to /opt/docker/private
+          volumes: [/opt/docker//x/../private/a:/s] | | gives access to /opt/docker/private
+          volumes: [{type: npipe, source: /etc, target: /s}] | | type npipe
+          volumes: [d:/s] | volumes: {d: {driver_opts: {type: none, o: bind, device: /}}} | d has a driver
+          volumes: [d:/s] | volumes: {d: {driver: sshfs}} | d has a driver
+          volumes: [d:/s] | volumes: {d: {external: true}} | d is external
+          volumes: [d:/s] | volumes: {d: {name: nas_root}} | does not start with blog_
+          cap_add: [SYS_ADMIN] | | cap_add: SYS_ADMIN
+          sysctls: [net.ipv4.ip_forward=1] | | sysctls: net.ipv4.ip_forward
+          sysctls: {kernel.msgmax: 1} | | sysctls: kernel.msgmax
+          logging: {driver: syslog} | | logging: driver syslog
+          ports: ["443:443"] | | ports: 443
+          ports: [{target: 22, published: 7670, mode: host}] | | ports: 7670
+          networks: [host] | networks: {host: {external: true}} | host is not an overlay
+          networks: [proxy_traefik] | networks: {proxy_traefik: {external: {name: host}}} | host is not an overlay
+          init: true | networks: {default: {external: true, name: host}} | host is not an overlay
+          networks: [lan] | networks: {lan: {external: true}} | lan is not an overlay
+          networks: [n] | networks: {n: {name: core_portainer}} | does not start with blog_
+          networks: [n] | networks: {n: {driver_opts: {vxlanid_list: "4097"}}} | or driver_opts
+          networks: {n: {driver_opts: {a: b}}} | networks: {n: {}} | n has driver_opts
+          secrets: [s] | secrets: {s: {external: true, name: core_portainer_password}} | secrets: s
+          configs: [c] | configs: {c: {external: true}} | configs: c
+          """)
+  void namesServiceAndPrivilegedSetting(String service, String topLevel, String expected) {
+    List<String> found = find(render(service, topLevel));
+
+    assertEquals(1, found.size(), found.toString());
+    assertTrue(found.getFirst().startsWith("service \"web\": "), found.toString());
+    assertTrue(found.getFirst().contains(expected), found.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          volumes: [/opt/docker/services/blog/:/a, /b, d:/c] | volumes: {d: {}}
+          tmpfs: [/tmp] |
+          networks: [proxy_traefik, n] | networks: {proxy_traefik: {external: true}, n: {driver_opts: {encrypted: ""}}}
+          sysctls: {net.core.somaxconn: 1024} |
+          cap_drop: [ALL] |
+          ports: ["8080:80"] |
+          logging: {driver: local} |
+          configs: [c] | configs: {c: {content: hello}}
+          secrets: [s] | secrets: {s: {environment: DIR}}
+          """)
+  void acceptsOrdinarySettings(String service, String topLevel) {
+    assertEquals(List.of(), find(render(service, topLevel)));
+  }
+
+  /** If one of these keys becomes supported, ComposePrivileges must check it. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "privileged: true",
+        "devices: [/dev/sda]",
+        "pid: host",
+        "ipc: host",
+        "userns_mode: host",
+        "security_opt: [seccomp=unconfined]"
+      })
+  void unsupportedPrivilegedKeyIsNotDeployed(String setting) {
+    assertEquals(render("restart: always", ""), render("restart: always\n    " + setting, ""));
+  }
+
+  @Test
+  void unreadableFileCountsAsPrivileged() {
+    assertEquals(1, find(new RenderedStack("[", new TreeMap<>(), new TreeMap<>())).size());
+  }
+
+  private static List<String> find(RenderedStack stack) {
+    ClusterSpec spec =
+        assertInstanceOf(ClusterSpecResult.Valid.class, ClusterYaml.parse("cluster.yml", CLUSTER))
+            .spec();
+    return new ComposePrivileges(spec, STACK, List.of(Path.of("/opt/docker/private"))).find(stack);
+  }
+
+  private static RenderedStack render(String service, String topLevel) {
+    String text =
+        "services:\n  web:\n    image: nginx\n    %s\n%s\n"
+            .formatted(service, Objects.toString(topLevel, ""));
+    ComposeParseResult parsed =
+        ComposeYaml.parse("blog.yml", text, VariableValues.plain(Map.of("DIR", "/etc")));
+    ComposeFile file =
+        assertInstanceOf(ComposeParseResult.Parsed.class, parsed, parsed.toString()).file();
+    return assertInstanceOf(RenderResult.Ready.class, ComposeYaml.render(file, STACK, Map.of()))
+        .stack();
+  }
+}

@@ -1,0 +1,202 @@
+package org.personalcontainers.manager.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.TokenList;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.manager.api.UserApiFixture.Client;
+import org.personalcontainers.transport.http.ServerRequest;
+import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.identity.CertificateRole;
+import org.personalcontainers.transport.identity.KeyFingerprint;
+import org.personalcontainers.transport.identity.RemotePeer;
+
+/** Calls every endpoint of the catalogue with every role and without credentials. */
+class ApiRolesTest {
+  /** Written out, so that a change to the catalogue must be confirmed here. */
+  private static final String REQUIRED_ACCESS =
+      """
+      none POST /v1/enrollments
+      none POST /v1/session
+      viewer GET /v1/openapi.json
+      viewer GET /v1/cluster
+      viewer GET /v1/status
+      viewer GET /v1/approvals
+      viewer GET /v1/networks
+      viewer GET /v1/volumes
+      viewer GET /v1/events
+      viewer GET /v1/events/stream
+      viewer GET /v1/trace
+      viewer POST /v1/plan
+      viewer GET /v1/history
+      viewer GET /v1/nodes
+      viewer GET /v1/nodes/{node}
+      viewer GET /v1/stacks
+      viewer GET /v1/certificates
+      viewer GET /v1/secrets
+      viewer PUT /v1/users/{user}/password
+      viewer GET /v1/tokens
+      viewer POST /v1/tokens
+      viewer DELETE /v1/tokens/{token}
+      viewer DELETE /v1/session
+      viewer GET /v1/whoami
+      deployer GET /v1/spec
+      deployer GET /v1/history/{revision}
+      deployer GET /v1/stacks/{stack}/source
+      deployer GET /v1/stacks/{stack}/logs
+      deployer POST /v1/stacks/{stack}
+      deployer POST /v1/stacks/{stack}/rollback
+      deployer POST /v1/stacks/{stack}/stop
+      deployer POST /v1/stacks/{stack}/start
+      deployer DELETE /v1/stacks/{stack}
+      deployer POST /v1/certificates/{domain}/renew
+      deployer POST /v1/secrets/{secret}
+      deployer POST /v1/secrets/{secret}/rotation
+      deployer DELETE /v1/secrets/{secret}
+      admin POST /v1/approvals/{approval}
+      admin PUT /v1/spec
+      admin POST /v1/rollback
+      admin POST /v1/recovery
+      admin POST /v1/nodes/{node}/admit
+      admin POST /v1/nodes/{node}/replace
+      admin POST /v1/nodes/{node}/label
+      admin POST /v1/nodes/{node}/drain
+      admin POST /v1/nodes/{node}/activate
+      admin DELETE /v1/nodes/{node}
+      admin GET /v1/keys
+      admin POST /v1/keys
+      admin DELETE /v1/keys/{key}
+      admin GET /v1/users
+      admin POST /v1/users/{user}
+      admin POST /v1/users/{user}/enrollment
+      admin PUT /v1/users/{user}/role
+      admin DELETE /v1/users/{user}
+      admin POST /v1/enrollments/completion
+      socket POST /v1/bootstrap/plan
+      socket POST /v1/bootstrap
+      """;
+
+  private static final List<String> LEVELS = List.of("none", "viewer", "deployer", "admin");
+
+  private static Map<String, String> requiredAccess() {
+    return REQUIRED_ACCESS
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .collect(Collectors.toMap(parts -> parts[1], parts -> parts[0]));
+  }
+
+  @Test
+  void tableListsEveryEndpoint() {
+    assertEquals(
+        new TreeSet<>(ApiEndpoints.all().stream().map(ApiEndpoint::toString).toList()),
+        new TreeSet<>(requiredAccess().keySet()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(UserRole.class)
+  void certificateAndTokenHaveExactlyTheirRole(UserRole role) throws InterruptedException {
+    UserApiFixture users = new UserApiFixture("nothing-to-do");
+    Client certificate = users.add("anna", role);
+    for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {
+      String required = requiredAccess().getOrDefault(endpoint.toString(), "");
+      TokenList.Created token = users.token(certificate);
+      for (Client client : List.of(certificate, Client.of(token))) {
+        ServerResponse response = users.api().handle(request(client, endpoint));
+        String context = endpoint + ": " + UserApiFixture.text(response);
+        if (required.equals("socket")) {
+          assertEquals(404, response.status(), context);
+        } else if (LEVELS.indexOf(required) > LEVELS.indexOf(role.label())) {
+          assertEquals(403, response.status(), context);
+          assertTrue(context.contains("requires the " + required + " role"), context);
+        } else {
+          assertFalse(Set.of(401, 403).contains(response.status()), context);
+        }
+      }
+      users.send(
+          certificate, ApiEndpoints.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.token().id()));
+    }
+  }
+
+  @Test
+  void missingOrInvalidCredentialsGet401() throws InterruptedException {
+    UserApiFixture users = new UserApiFixture("nothing-to-do");
+    Client removed = users.add("anna", UserRole.ADMIN);
+    Client token = Client.of(users.token(removed));
+    users.ok(UserApiFixture.ROOT, UserApiFixture.forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {
+      boolean open = "none".equals(requiredAccess().get(endpoint.toString()));
+      assertEquals(
+          open ? 400 : 401, status(users, UserApiFixture.ANONYMOUS, endpoint), "" + endpoint);
+      assertEquals(401, status(users, removed, endpoint), endpoint.toString());
+      assertEquals(401, status(users, token, endpoint), endpoint.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      value = CertificateRole.class,
+      names = {"AGENT", "METRICS"})
+  void agentAndMetricsCertificatesGet403(CertificateRole role) throws InterruptedException {
+    UserApiFixture users = new UserApiFixture("nothing-to-do");
+    RemotePeer peer = new RemotePeer.Certified(role, "pi1", new KeyFingerprint("ab".repeat(32)));
+    for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {
+      assertEquals(403, status(users, new Client(peer, Map.of()), endpoint), endpoint.toString());
+    }
+  }
+
+  @Test
+  void viewerSeesNoSecretOrEnvironmentValue() throws Exception {
+    StackApiFixture stacks = new StackApiFixture();
+    stacks.storeSecret("db", "canary");
+    String compose =
+        """
+        services:
+          web:
+            image: nginx
+            environment: {LITERAL: canary, FROM_REQUEST: "${A}", FROM_SPEC: "${B:-}"}
+            secrets: [db]
+        secrets: {db: {external: true}}
+        """;
+    assertEquals(200, stacks.deploy("shop", compose, Map.of("A", "canary")).status());
+    stacks.applySpec("stacks:\n  shop: {set: {B: canary}}\n");
+    UserApiFixture users = stacks.users();
+    Client viewer = users.add("anna", UserRole.VIEWER);
+
+    StringBuilder all = new StringBuilder();
+    for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {
+      String path = endpoint.path().replace("{stack}", "shop").replace("{node}", "pi1");
+      byte[] body = (endpoint.method().equals("GET") ? "" : "{}").getBytes(StandardCharsets.UTF_8);
+      ServerRequest request = viewer.request(endpoint.method(), path, new TreeMap<>(), body);
+      all.append(UserApiFixture.text(users.api().handle(request)));
+    }
+
+    assertTrue(all.toString().contains("deployed stack shop"), all.toString());
+    assertFalse(all.toString().matches("(?s).*(canary|Y2FuYXJ5).*"), all.toString());
+  }
+
+  private static int status(UserApiFixture users, Client client, ApiEndpoint<?, ?> endpoint)
+      throws InterruptedException {
+    return users.api().handle(request(client, endpoint)).status();
+  }
+
+  /** The request has no body and names an object that does not exist, so it changes nothing. */
+  private static ServerRequest request(Client client, ApiEndpoint<?, ?> endpoint) {
+    String path = endpoint.path().replaceAll("\\{\\w+}", "missing");
+    return client.request(endpoint.method(), path, new TreeMap<>(), new byte[0]);
+  }
+}
