@@ -50,6 +50,11 @@ public final class JsonText {
 
   private JsonText() {}
 
+  /** Parses a stored document, for example to migrate it. */
+  public static JsonValue parse(byte[] utf8) {
+    return parse(utf8, JsonLimits.CLUSTER);
+  }
+
   /** Parses exactly one value in UTF-8. Rejects duplicate keys and input over the limits. */
   static JsonValue parse(byte[] utf8, JsonLimits limits) {
     if (utf8.length > limits.bytes()) {
