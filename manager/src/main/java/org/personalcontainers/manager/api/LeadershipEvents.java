@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.reconciler.ReconcileListener;
 
 /**
  * Records events when this manager starts and stops reconciling. With a slow disk or an unwritable
@@ -22,6 +23,7 @@ final class LeadershipEvents {
 
   private long term;
   private boolean reconciling;
+  private boolean awaitingBootstrap;
   private volatile Optional<String> stallReason = Optional.empty();
 
   LeadershipEvents(EventLog eventLog) {
@@ -36,7 +38,7 @@ final class LeadershipEvents {
   void onStarted(long newTerm) {
     term = newTerm;
     reconciling = false;
-    if (failureReasons.isEmpty()) {
+    if (failureReasons.isEmpty() && !awaitingBootstrap) {
       recordStart();
     }
   }
@@ -56,7 +58,11 @@ final class LeadershipEvents {
   }
 
   void onStopped(String reason) {
-    // One failure is normal right after bootstrap, or when leadership is lost immediately.
+    awaitingBootstrap = reason.equals(ReconcileListener.NOT_BOOTSTRAPPED);
+    if (awaitingBootstrap) {
+      return;
+    }
+    // One failure is normal when leadership is lost immediately.
     stallReason = reconciling || failureReasons.isEmpty() ? Optional.empty() : Optional.of(reason);
     if (reconciling || (failureReasons.size() < MAX_REASONS && failureReasons.add(reason))) {
       eventLog.recordLocal(EventType.LEADER_STOPPED, "stopped reconciling: " + reason);

@@ -14,6 +14,9 @@ import org.personalcontainers.core.step.StepResult;
  * block.
  */
 public interface ReconcileListener {
+  /** The reason for which the leader stops until the bootstrap's first commit. */
+  String NOT_BOOTSTRAPPED = "this manager has no stored cluster state";
+
   void onLeadershipStarted(long term);
 
   /** Called when this manager stops reconciling. */

@@ -23,6 +23,7 @@ import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.reconciler.ReconcileListener;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 
 class ReconcileRecorderTest {
@@ -68,6 +69,15 @@ class ReconcileRecorderTest {
     recorder.onStepResult(STEP, retry);
     String retrying = "retrying: " + DESCRIPTION + ": daemon is busy";
     assertEquals(List.of(retrying, retrying, DESCRIPTION, retrying), events());
+  }
+
+  @Test
+  void bootstrapRecordsNoWarning() {
+    recorder.onLeadershipStarted(1);
+    recorder.onLeadershipEnded(ReconcileListener.NOT_BOOTSTRAPPED);
+    recorder.onLeadershipStarted(1);
+    recorder.onDispatched(FENCE, STEP);
+    assertEquals(List.of("became leader in term 1"), events());
   }
 
   @Test
