@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -129,7 +130,7 @@ final class ConvergenceCheck {
         .run("pcctl", "events")
         .out()
         .lines()
-        .filter(event -> event.contains("violates the planner's invariants"))
+        .filter(event -> event.contains(EventType.INVALID_PLAN.code()))
         .forEach(event -> problems.add("a plan violated a safety rule: " + event));
   }
 

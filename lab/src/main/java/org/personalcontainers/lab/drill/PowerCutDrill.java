@@ -1,5 +1,7 @@
 package org.personalcontainers.lab.drill;
 
+import org.personalcontainers.core.api.ClusterEvent;
+
 /**
  * Cuts the power of all nodes at once, five times, while two writers run. Every acknowledged write
  * must survive.
@@ -24,11 +26,14 @@ final class PowerCutDrill implements Drill {
       CounterWriter specWriter = CounterWriter.ofSpec(context.node("pi1"));
       fileWriter.awaitWrites();
       specWriter.awaitWrites();
+      ClusterEvent lastEvent = context.events(0).events().getLast();
       context.lab().kill(context.names());
       fileWriter.stop();
       specWriter.stop();
       bootAll(context, "power cut " + cut + " of " + CUTS);
       context.log("  " + fileWriter.assertNoneLost() + "; " + specWriter.assertNoneLost());
+      context.check(
+          context.events(0).events().contains(lastEvent), "an event was lost: " + lastEvent);
     }
   }
 
