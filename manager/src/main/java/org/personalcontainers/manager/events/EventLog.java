@@ -32,7 +32,7 @@ public final class EventLog implements EventSink {
 
   private static final int MAX_REPEAT_COUNTERS = 256;
 
-  /** A message can quote user input, which must not control the terminal of whoever reads it. */
+  /** A message can quote user input, which must not control the reader's terminal. */
   private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cc}+");
 
   private final NodeName self;

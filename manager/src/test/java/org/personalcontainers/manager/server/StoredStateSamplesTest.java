@@ -85,7 +85,8 @@ final class StoredStateSamplesTest {
   /** A literal in a document name, or a constant of a class that creates such names. */
   private static final Pattern KIND =
       Pattern.compile(
-          "(?:DocumentName(?:\\.of)?\\(\\s*|static final String \\w+ =\\s*)\"([a-z][a-z-]*)[\"/]");
+          "(?:DocumentName(?:\\.of)?\\(\\s*|static final String (?!\\w+_LANE)\\w+"
+              + " =\\s*)\"([a-z][a-z-]*)[\"/]");
 
   private static Map.Entry<String, Consumer<DocumentContent>> text(
       String kind, Consumer<String> parser) {
