@@ -62,7 +62,7 @@ final class ClusterCommandsTest {
         "volume status",
         "cluster key ls",
         "events",
-        "user add anna --role viewer",
+        "user add anna --role viewer --dry-run",
         "user ls",
         "token ls",
         "cluster key --uses 2"

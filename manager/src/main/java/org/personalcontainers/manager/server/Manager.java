@@ -138,16 +138,7 @@ public final class Manager implements AutoCloseable {
                 new MemberCommandEndpoint(self.node(), lifecycle::execute),
                 routes,
                 new UnixGroups(paths.groupFile())));
-    BoundedHttpServer tlsServer =
-        BoundedHttpServer.tls(
-            paths.apiAddress(),
-            self::tls,
-            ServerLimits.forDaemon(),
-            RevocationFilter.withRateLimit(
-                new RateLimitFilter(System::nanoTime, Thread::sleep),
-                api.authenticator()::isTrusted,
-                self::revokedKeys,
-                routes));
+    BoundedHttpServer tlsServer = openPort(paths, self, api, routes);
     List<Thread> backgroundTasks =
         List.of(
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
@@ -164,6 +155,20 @@ public final class Manager implements AutoCloseable {
         RaftSettings.Timing.DEFAULT,
         fatalHandler,
         () -> eventLog.recordLocal(EventType.DISK_ROLLBACK, DISK_ROLLBACK_MESSAGE));
+  }
+
+  private static BoundedHttpServer openPort(
+      ManagerPaths paths, ManagerIdentity self, ManagerApi api, RequestHandler routes)
+      throws IOException {
+    return BoundedHttpServer.tls(
+        paths.apiAddress(),
+        self::tls,
+        ServerLimits.forDaemon(),
+        RevocationFilter.withRateLimit(
+            new RateLimitFilter(System::nanoTime, Thread::sleep),
+            api.authenticator()::isTrusted,
+            self::revokedKeys,
+            routes));
   }
 
   private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {

@@ -173,7 +173,7 @@ class ApiRolesTest {
         secrets: {db: {external: true}}
         """;
     assertEquals(200, stacks.deploy("shop", compose, Map.of("A", "canary")).status());
-    stacks.applySpec("stacks:\n  shop: {set: {B: canary}}\n");
+    stacks.applySpec("stacks:\n  shop: {set: {b: canary}}\n");
     UserApiFixture users = stacks.users();
     Client viewer = users.add("anna", UserRole.VIEWER);
 
