@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.manager.api.ApiException;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
+import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.transport.http.RequestHandler;
 
 final class ElectionRetryTest {

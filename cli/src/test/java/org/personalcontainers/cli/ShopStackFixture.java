@@ -18,7 +18,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
-import org.personalcontainers.manager.api.FakeClusterAccess;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
 
 /** A cluster for deploying a stack named shop. Planned steps take effect while a command waits. */
 abstract class ShopStackFixture {

@@ -21,6 +21,16 @@ class TroubleshootingGuideTest {
   private static final List<String> SOURCES =
       List.of(
           "../manager/src/main/java/org/personalcontainers/manager/api",
+          "../manager/src/main/java/org/personalcontainers/manager/certificates",
+          "../manager/src/main/java/org/personalcontainers/manager/cluster",
+          "../manager/src/main/java/org/personalcontainers/manager/events",
+          "../manager/src/main/java/org/personalcontainers/manager/node",
+          "../manager/src/main/java/org/personalcontainers/manager/preview",
+          "../manager/src/main/java/org/personalcontainers/manager/reconciler",
+          "../manager/src/main/java/org/personalcontainers/manager/secret",
+          "../manager/src/main/java/org/personalcontainers/manager/spec",
+          "../manager/src/main/java/org/personalcontainers/manager/stack",
+          "../manager/src/main/java/org/personalcontainers/manager/status",
           "../manager/src/main/java/org/personalcontainers/manager/agents",
           "../manager/src/main/java/org/personalcontainers/manager/planner",
           "../storage-gluster/src/main/java/org/personalcontainers/gluster/plan",

@@ -10,6 +10,8 @@ import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.UnknownOutcomeException;
 import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.manager.user.UserRequestException;
 import org.personalcontainers.transport.http.ServerRequest;

@@ -11,6 +11,7 @@ import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.Bootstrapper;
 

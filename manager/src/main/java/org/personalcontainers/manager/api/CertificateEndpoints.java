@@ -11,8 +11,12 @@ import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.manager.certificates.CertificateRepository;
+import org.personalcontainers.manager.certificates.CertificateView;
 import org.personalcontainers.manager.certificates.ManualRenewal;
 import org.personalcontainers.manager.certificates.RequiredCertificates;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.stack.StackRepository;
 
 /** Certificate endpoints. A renewal request only records an order, which the leader then places. */
 record CertificateEndpoints(ApiContext context) {
@@ -33,7 +37,7 @@ record CertificateEndpoints(ApiContext context) {
 
   private SortedSet<CertificateDomain> requiredNames(PlanningInput input) {
     return RequiredCertificates.of(
-        input, context.stackRepository(), certificateRepository(), context.clock().instant());
+        input, StackRepository.of(context), certificateRepository(), context.clock().instant());
   }
 
   private CertificateRepository certificateRepository() {

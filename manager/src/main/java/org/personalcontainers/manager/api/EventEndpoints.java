@@ -9,6 +9,8 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.events.EventStream;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.transport.http.ServerResponse;

@@ -8,6 +8,8 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.spec.JoinKeyId;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
 
 /** Endpoints for the join keys used in join.yml. */
 record JoinKeyEndpoints(ApiContext context, JoinKeyService joinKeys) {

@@ -23,10 +23,19 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.ClusterSnapshot;
+import org.personalcontainers.manager.cluster.NameListFormatter;
 import org.personalcontainers.manager.history.NodeYamlEditor;
 import org.personalcontainers.manager.join.AdmissionRevocation;
+import org.personalcontainers.manager.node.DrainCheck;
+import org.personalcontainers.manager.node.NodeRemovalCheck;
+import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.spec.SpecUpdater;
+import org.personalcontainers.manager.status.NodeView;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Node endpoints. Each change edits only that node's lines in cluster.yml. */
@@ -250,10 +259,11 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
         desired.equals(state.spec())
             ? before
             : NodeYamlEditor.edit(before, desired, apiRequest.path(ApiParameters.NODE));
-    ApiContext.SpecUpdate update =
-        new ApiContext.SpecUpdate(state.ledger().revision(), yaml, reason, removed);
+    SpecUpdater.SpecUpdate update =
+        new SpecUpdater.SpecUpdate(state.ledger().revision(), yaml, reason, removed);
     EventType type = removed.isPresent() ? EventType.NODE_REMOVED : EventType.NODE_UPDATED;
-    return context.applySpec(
-        update, apiRequest, type, EventSubject.node(apiRequest.path(ApiParameters.NODE)));
+    return new SpecUpdater(context)
+        .applySpec(
+            update, apiRequest, type, EventSubject.node(apiRequest.path(ApiParameters.NODE)));
   }
 }

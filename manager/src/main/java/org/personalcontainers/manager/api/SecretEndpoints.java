@@ -12,6 +12,10 @@ import org.personalcontainers.core.api.SecretList;
 import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.SetSecretResult;
 import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.NameListFormatter;
+import org.personalcontainers.manager.secret.SecretUpdater;
+import org.personalcontainers.manager.secret.SecretUsage;
 import org.personalcontainers.manager.stack.SecretRepository;
 
 /** Secret endpoints. No endpoint returns a secret's value. */

@@ -12,7 +12,10 @@ import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.spec.SpecUpdater;
 
 /** Endpoints for the spec, its history, and plan previews. */
 record SpecEndpoints(ApiContext context) {
@@ -45,14 +48,15 @@ record SpecEndpoints(ApiContext context) {
       checkNotOldRevision(yaml);
     }
     String reason = apiRequest.query(ApiParameters.REASON).orElse("apply");
-    ApiContext.SpecUpdate update = new ApiContext.SpecUpdate(submitted.revision(), yaml, reason);
-    return context.applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
+    SpecUpdater.SpecUpdate update = new SpecUpdater.SpecUpdate(submitted.revision(), yaml, reason);
+    return new SpecUpdater(context)
+        .applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
   }
 
   /** Applying another cluster's file would remove everything from this cluster's spec. */
   private String checkClusterName(String yaml) {
     ClusterName cluster = context.state().spec().cluster();
-    ClusterName nameInFile = context.parseSpec(yaml).cluster();
+    ClusterName nameInFile = SpecUpdater.parseSpec(yaml).cluster();
     if (!nameInFile.equals(cluster)) {
       throw ApiException.unprocessable(
           "the file is for cluster \""
@@ -68,7 +72,7 @@ record SpecEndpoints(ApiContext context) {
 
   /** An old copy of the file would silently undo all later changes. */
   private void checkNotOldRevision(String yaml) {
-    if (context.parseSpec(yaml).equals(context.state().spec())) {
+    if (SpecUpdater.parseSpec(yaml).equals(context.state().spec())) {
       return;
     }
     long currentRevision = context.state().ledger().revision();
@@ -98,7 +102,7 @@ record SpecEndpoints(ApiContext context) {
     ClusterState desired =
         request
             .yaml()
-            .map(yaml -> context.stateWithSpec(checkClusterName(yaml), apiRequest))
+            .map(yaml -> new SpecUpdater(context).stateWithSpec(checkClusterName(yaml), apiRequest))
             .orElseGet(context::state);
     return context.plan(desired);
   }
@@ -128,8 +132,9 @@ record SpecEndpoints(ApiContext context) {
       throws InterruptedException {
 
     String yaml = revision(request.to()).yaml();
-    ApiContext.SpecUpdate update =
-        new ApiContext.SpecUpdate(request.revision(), yaml, "rollback to " + request.to());
-    return context.applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
+    SpecUpdater.SpecUpdate update =
+        new SpecUpdater.SpecUpdate(request.revision(), yaml, "rollback to " + request.to());
+    return new SpecUpdater(context)
+        .applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
   }
 }

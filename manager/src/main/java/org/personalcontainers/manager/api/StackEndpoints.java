@@ -24,7 +24,15 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ClusterSnapshot;
+import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.stack.DeployRequestParser;
+import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.stack.StackRevision;
+import org.personalcontainers.manager.stack.StackStartStop;
+import org.personalcontainers.manager.stack.StackUpdater;
+import org.personalcontainers.manager.stack.StackView;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
 record StackEndpoints(ApiContext context) {
@@ -100,7 +108,7 @@ record StackEndpoints(ApiContext context) {
         updater
             .lookup()
             .currentContent()
-            .flatMap(content -> context.stackRepository().find(name, content));
+            .flatMap(content -> StackRepository.of(context).find(name, content));
     VariableValues settings =
         VariableValues.merge(
             updater.specSettings().values(),

@@ -23,8 +23,14 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.status.NetworkView;
+import org.personalcontainers.manager.status.StatusView;
+import org.personalcontainers.manager.status.VolumeView;
 
 /**
  * Endpoints for status and approvals.

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.CachedObservations;
+import org.personalcontainers.manager.cluster.CachedObservations;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 
 /**

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.ManagerPeers;
+import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.encryption.EncryptionKeyring;
 import org.personalcontainers.manager.events.EventRecord;
 import org.personalcontainers.manager.peer.PeerRequest.ForwardedResponse;

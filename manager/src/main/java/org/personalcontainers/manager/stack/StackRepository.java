@@ -19,6 +19,7 @@ import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -40,6 +41,10 @@ public record StackRepository(
 
   public StackRepository(SortedMap<DocumentName, StoredDocument> documents) {
     this(documents, Collections.emptySortedMap());
+  }
+
+  public static StackRepository of(ApiContext context) {
+    return new StackRepository(context.cluster().documents());
   }
 
   /** Returns a view in which the secret has the given value. */

@@ -1,2 +1,2 @@
-/** Stored stack revisions and secrets. */
+/** Stores stack revisions and their secrets, and validates, deploys, stops and removes stacks. */
 package org.personalcontainers.manager.stack;

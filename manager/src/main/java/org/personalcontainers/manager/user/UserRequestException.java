@@ -9,11 +9,11 @@ public final class UserRequestException extends RuntimeException {
 
   private final transient ApiError error;
 
-  UserRequestException(ErrorCode code, String message, String remedy) {
+  public UserRequestException(ErrorCode code, String message, String remedy) {
     this(ApiError.of(code, message, remedy));
   }
 
-  UserRequestException(ApiError error) {
+  public UserRequestException(ApiError error) {
     super(error.message());
     this.error = error;
   }

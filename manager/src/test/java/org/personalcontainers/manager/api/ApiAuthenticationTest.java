@@ -25,6 +25,8 @@ import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.CachedObservations;
+import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;

@@ -23,6 +23,7 @@ import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.history.LabeledSpecs;
 import org.personalcontainers.manager.history.NodeYamlEditor;
 import org.personalcontainers.manager.reconciler.CommitResult;

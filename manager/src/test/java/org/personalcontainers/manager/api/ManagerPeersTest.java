@@ -25,6 +25,8 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.cluster.CachedObservations;
+import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.store.FollowerProgress;

@@ -35,6 +35,7 @@ import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.stack.StackQuota;
@@ -48,7 +49,7 @@ import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 /** Deploys stacks through the real API over an in-memory cluster. */
-final class StackApiFixture {
+public final class StackApiFixture {
   private static final RemotePeer ANNA = new RemotePeer.LocalUser("anna", "pcctl");
   private static final String FOLDER = "stack-runs";
 
@@ -58,21 +59,21 @@ final class StackApiFixture {
   private final ManagerApi api = users.api();
   private RemotePeer client = ANNA;
 
-  UserApiFixture users() {
+  public UserApiFixture users() {
     return users;
   }
 
   /** Sends all later requests as this client. */
-  void actAs(UserApiFixture.Client other) {
+  public void actAs(UserApiFixture.Client other) {
     client = other.peer();
   }
 
-  FakeClusterAccess cluster() {
+  public FakeClusterAccess cluster() {
     return cluster;
   }
 
   /** Deploys a stack and executes the plan. */
-  ServerResponse deploy(String name, String text, Map<String, String> values)
+  public ServerResponse deploy(String name, String text, Map<String, String> values)
       throws InterruptedException {
     ServerResponse response = submit(name, text, values);
     executePlan();
@@ -80,7 +81,7 @@ final class StackApiFixture {
   }
 
   /** Submits a stack without executing the plan. */
-  ServerResponse submit(String name, String text, Map<String, String> values)
+  public ServerResponse submit(String name, String text, Map<String, String> values)
       throws InterruptedException {
     DeployStackRequest request =
         new DeployStackRequest(
@@ -94,34 +95,34 @@ final class StackApiFixture {
   }
 
   /** Submits a stack and asserts success, without executing the plan. */
-  void deployUnobserved(String name, String text) throws InterruptedException {
+  public void deployUnobserved(String name, String text) throws InterruptedException {
     assertEquals(200, submit(name, text, Map.of()).status());
   }
 
   /** Deploys a stack that fails to start, so that swarm rolls it back. */
-  void deployAndFail(String name, String text) throws InterruptedException {
+  public void deployAndFail(String name, String text) throws InterruptedException {
     deployUnobserved(name, text);
     observeRollback(name);
   }
 
   /** Swarm reports a rollback to the running content as its latest change. */
-  void observeRollback(String name) {
+  public void observeRollback(String name) {
     observe(name, Rollout.ROLLED_BACK, (_, before) -> before.content());
   }
 
   /** Swarm reports that it is rolling out the desired content. */
-  void observeRollout(String name) {
+  public void observeRollout(String name) {
     SortedMap<ServiceName, ContentHash> desiredServices = desired(name).services();
     observe(
         name, Rollout.UPDATING, (service, _) -> Optional.ofNullable(desiredServices.get(service)));
   }
 
   /** Swarm reports a paused update, as after a task fails during a forced restart. */
-  void observePause(String name) {
+  public void observePause(String name) {
     observe(name, Rollout.PAUSED, (_, before) -> before.content());
   }
 
-  DesiredStack.Running desired(String name) {
+  public DesiredStack.Running desired(String name) {
     return cluster.state().orElseThrow().stacks().get(new StackName(name))
             instanceof DesiredStack.Running run
         ? run
@@ -169,7 +170,7 @@ final class StackApiFixture {
   }
 
   /** The swarm loses its leader, so its stacks are unknown. */
-  void loseSwarmLeader() {
+  public void loseSwarmLeader() {
     for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {
       NodeStatus leaderless = status.withCluster(Fact.unknown("no leader"));
       cluster.observe(status.node(), new Observation.Reachable(leaderless, List.of()));
@@ -177,42 +178,42 @@ final class StackApiFixture {
   }
 
   /** Sets a secret and asserts success, without executing the plan. */
-  SetSecretResult storeSecret(String secret, String value) throws InterruptedException {
+  public SetSecretResult storeSecret(String secret, String value) throws InterruptedException {
     ServerResponse response = setSecret(secret, value);
     assertEquals(200, response.status(), new String(response.body(), StandardCharsets.UTF_8));
     return JsonCodec.of(SetSecretResult.class).read(response.body());
   }
 
   /** Returns the response, which may be an error. */
-  ServerResponse setSecret(String secret, String value) throws InterruptedException {
+  public ServerResponse setSecret(String secret, String value) throws InterruptedException {
     String content = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
     byte[] body = JsonCodec.of(SetSecretRequest.class).write(new SetSecretRequest(content));
     return call("POST", "/v1/secrets/" + secret, body);
   }
 
-  ServerResponse removeSecret(String secret) throws InterruptedException {
+  public ServerResponse removeSecret(String secret) throws InterruptedException {
     return call("DELETE", "/v1/secrets/" + secret, new byte[0]);
   }
 
   /** Returns the certificate list as JSON. */
-  String certificates() throws InterruptedException {
+  public String certificates() throws InterruptedException {
     ServerResponse response = call("GET", "/v1/certificates", new byte[0]);
     return new String(response.body(), StandardCharsets.UTF_8);
   }
 
   /** Rolls back a stack without executing the plan. */
-  void rollBackUnobserved(String name) throws InterruptedException {
+  public void rollBackUnobserved(String name) throws InterruptedException {
     assertEquals(200, call("POST", "/v1/stacks/" + name + "/rollback", new byte[0]).status());
   }
 
   /** Rolls back a stack only if the given state is still the desired one. */
-  ServerResponse rollBackFrom(String name, DesiredStack.Running desired)
+  public ServerResponse rollBackFrom(String name, DesiredStack.Running desired)
       throws InterruptedException {
     RequestTarget target = RequestTarget.of("/v1/stacks/" + name + "/rollback");
     return call("POST", target.with("from", desired.content().value()), new byte[0]);
   }
 
-  void failDeploySteps(String name) {
+  public void failDeploySteps(String name) {
     cluster.setDeployError(new StackName(name), "one of its networks is missing");
   }
 
@@ -222,7 +223,7 @@ final class StackApiFixture {
   }
 
   /** Writes a desired state directly, bypassing the API. */
-  void forceDesired(String name, DesiredStack desired) throws InterruptedException {
+  public void forceDesired(String name, DesiredStack desired) throws InterruptedException {
     cluster.change(
         state -> {
           SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>(state.stacks());
@@ -237,18 +238,18 @@ final class StackApiFixture {
    *
    * @param action the last segment of the endpoint's path
    */
-  ServerResponse perform(String name, String action) throws InterruptedException {
+  public ServerResponse perform(String name, String action) throws InterruptedException {
     ServerResponse response = call("POST", "/v1/stacks/" + name + "/" + action, new byte[0]);
     executePlan();
     return response;
   }
 
-  ServerResponse remove(String name) throws InterruptedException {
+  public ServerResponse remove(String name) throws InterruptedException {
     return call("DELETE", "/v1/stacks/" + name, new byte[0]);
   }
 
   /** Returns the stack's state as the API reports it, or empty if it is not listed. */
-  Optional<StackList.State> state(String name) throws InterruptedException {
+  public Optional<StackList.State> state(String name) throws InterruptedException {
     byte[] body = call("GET", "/v1/stacks", new byte[0]).body();
     return JsonCodec.of(StackList.class).read(body).stacks().stream()
         .filter(stack -> stack.name().value().equals(name))
@@ -257,14 +258,14 @@ final class StackApiFixture {
   }
 
   /** Applies the scenario's cluster.yml with extra lines appended, and executes the plan. */
-  void applySpec(String extraYaml) throws InterruptedException, IOException {
+  public void applySpec(String extraYaml) throws InterruptedException, IOException {
     ServerResponse response = submitSpec(extraYaml);
     assertEquals(200, response.status(), new String(response.body(), StandardCharsets.UTF_8));
     executePlan();
   }
 
   /** Returns the response, which may be an error. */
-  ServerResponse submitSpec(String extraYaml) throws InterruptedException, IOException {
+  public ServerResponse submitSpec(String extraYaml) throws InterruptedException, IOException {
     Path file = Path.of("src/test/resources/plans", FOLDER, "cluster.yml");
     long revision = cluster.state().orElseThrow().ledger().revision();
     SpecRevision spec = new SpecRevision(revision, Files.readString(file) + extraYaml);
@@ -272,7 +273,7 @@ final class StackApiFixture {
   }
 
   /** Returns the reasons why the plan waits for the stack. */
-  String waitReasons(String name) {
+  public String waitReasons(String name) {
     return cluster.lastPass().orElseThrow().plan().waiting().stream()
         .filter(waiting -> waiting.subject().equals("stack " + name))
         .map(waiting -> waiting.reason().toString())
@@ -280,7 +281,7 @@ final class StackApiFixture {
   }
 
   /** Returns the rendered compose files of the stored revisions, newest first. */
-  List<String> storedRevisions(String name) {
+  public List<String> storedRevisions(String name) {
     StackRepository stackRepository = new StackRepository(cluster.documents());
     return stackRepository.revisions(new StackName(name)).stream()
         .map(revision -> revision.stack().compose())
@@ -288,7 +289,7 @@ final class StackApiFixture {
   }
 
   /** Rewrites all documents in one commit, as enabling encryption does. */
-  void rewriteDocuments() {
+  public void rewriteDocuments() {
     cluster.write(
         cluster.documents().values().stream()
             .<DocumentWrite>map(
@@ -300,7 +301,7 @@ final class StackApiFixture {
    * Fills the stack quota with a document that cannot be evicted, leaving the given number of bytes
    * free.
    */
-  void fillQuota(int freeBytes) {
+  public void fillQuota(int freeBytes) {
     long used = new StackRepository(cluster.documents()).bytes(List.of());
     String filler = "x".repeat(Math.toIntExact(StackQuota.MAX_BYTES - used - freeBytes));
     DocumentName name = DocumentName.of("stack", "others/1");

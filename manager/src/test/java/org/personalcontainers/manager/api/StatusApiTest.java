@@ -21,6 +21,7 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.preview.HealFixtures;
 import org.personalcontainers.manager.store.DocumentContent;

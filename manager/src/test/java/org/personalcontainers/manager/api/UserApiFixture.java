@@ -27,16 +27,16 @@ import org.personalcontainers.transport.identity.TlsChannelBinding;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
 /** Creates users and tokens through the real API, and sends requests with their credentials. */
-final class UserApiFixture {
+public final class UserApiFixture {
   static final String ADDRESS = "192.0.2.7";
-  static final Client ROOT = new Client(new RemotePeer.LocalUser("root", "root"), Map.of());
-  static final Client ANONYMOUS = new Client(new RemotePeer.Anonymous(), Map.of());
+  public static final Client ROOT = new Client(new RemotePeer.LocalUser("root", "root"), Map.of());
+  public static final Client ANONYMOUS = new Client(new RemotePeer.Anonymous(), Map.of());
 
   private final ApiFixture fixture;
   private final ManagerApi api;
 
   /** The credentials of a request. */
-  record Client(RemotePeer peer, Map<String, String> headers) {
+  public record Client(RemotePeer peer, Map<String, String> headers) {
     static Client of(TokenList.Created token) {
       return new Client(ANONYMOUS.peer(), Map.of("authorization", "Bearer " + token.secret()));
     }
@@ -107,7 +107,7 @@ final class UserApiFixture {
   }
 
   /** Adds and enrolls a user. */
-  Client add(String name, UserRole role) throws InterruptedException {
+  public Client add(String name, UserRole role) throws InterruptedException {
     return enroll(ok(ROOT, addition(name, role)));
   }
 

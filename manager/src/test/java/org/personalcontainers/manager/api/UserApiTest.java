@@ -34,6 +34,7 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;

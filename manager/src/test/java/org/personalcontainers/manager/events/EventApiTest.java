@@ -25,7 +25,7 @@ import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.api.ApiFixture;
-import org.personalcontainers.manager.api.FakeClusterAccess;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;

@@ -28,7 +28,7 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
-import org.personalcontainers.manager.api.ManagerPeers;
+import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.encryption.DataEncryptionKey;
 import org.personalcontainers.manager.encryption.EncryptionKeyHolder;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;

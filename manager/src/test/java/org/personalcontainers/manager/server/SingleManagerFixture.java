@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.ReconcileRecorder;
+import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.reconciler.Stopwatch;

@@ -1,0 +1,213 @@
+package org.personalcontainers.manager.cluster;
+
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Optional;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.RecoveryResult;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.history.SpecHistory;
+import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.CommitResult;
+import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.StoreResult;
+
+/**
+ * Shared by all API operations: reads the cluster state and the observations, and commits changes.
+ */
+public record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog) {
+  /** Whether a request is applied or only validated. */
+  public enum RunMode {
+    DRY_RUN,
+    APPLY
+  }
+
+  public static RunMode runMode(RequestContext apiRequest) {
+    return apiRequest.isSet(ApiParameters.DRY_RUN) ? RunMode.DRY_RUN : RunMode.APPLY;
+  }
+
+  public ClusterState state() {
+    RaftRole before = cluster.raftRole();
+    return cluster.state().orElseThrow(() -> stateUnavailable(before));
+  }
+
+  /**
+   * A leader has read the whole log, so missing state means that bootstrap was interrupted before
+   * its first commit.
+   */
+  private ApiException stateUnavailable(RaftRole before) {
+    return cluster.isMember() && !(before instanceof RaftRole.Leader)
+        ? ApiException.noLeader(
+            "the manager on this node has just started and has not received the cluster state yet",
+            "try again; running services are not affected")
+        : ApiException.noCluster(
+            "the manager on this node is not part of a cluster",
+            "to create a cluster, or to see which cluster this node belongs to, run: pcctl cluster"
+                + " bootstrap");
+  }
+
+  public Attribution attribution(RequestContext apiRequest) {
+    return new Attribution(apiRequest.actor(), clock.instant());
+  }
+
+  /** Records a change that the request made. */
+  public void recordEvent(
+      RequestContext apiRequest, EventType type, EventSubject subject, String message) {
+    eventLog.record(type, subject, apiRequest.caller().actor(), message);
+  }
+
+  public SpecHistory history() {
+    return new SpecHistory(cluster.documents());
+  }
+
+  public ReconcilePass lastPass() {
+    state();
+    return cluster.lastPass().orElseThrow(this::passUnavailable);
+  }
+
+  /** Combines the given state with the latest observations. Only the leader has observations. */
+  public PlanningInput planningInput(ClusterState state) {
+    return cluster
+        .lastPass()
+        .map(pass -> state.planningInput(pass.input()))
+        .orElseGet(() -> state.planningInput(Collections.emptySortedMap()));
+  }
+
+  /**
+   * Returns this manager's last pass, or else the observations cached from a leader. A stalled
+   * leader also uses the cached ones, because otherwise each of its attempts would appear as a
+   * status change.
+   */
+  public ClusterSnapshot snapshot() {
+    ClusterState state = state();
+    if (state.supersededBy().isPresent()) {
+      throw staleState(state);
+    }
+    return cluster
+        .lastPass()
+        .filter(_ -> cluster.stallReason().isEmpty())
+        .map(ClusterSnapshot::of)
+        .or(
+            () ->
+                cluster
+                    .peers()
+                    .cachedObservations()
+                    .map(cached -> ClusterSnapshot.of(state, cached)))
+        .orElseThrow(this::passUnavailable);
+  }
+
+  private ApiException passUnavailable() {
+    return switch (cluster.raftRole()) {
+      case RaftRole.Leader leader when state().supersededBy().isPresent() -> staleState(state());
+      case RaftRole.Leader leader ->
+          cluster
+              .stallReason()
+              .map(ApiContext::leaderStalled)
+              .orElseGet(ApiContext::notObservedYet);
+      case RaftRole.Follower(var leader, var term) ->
+          ApiException.noLeader(
+              "this manager is a follower; the leader is " + leader.node(),
+              "send the request to " + leader.node());
+      case RaftRole.NoLeader none when cluster.missingKey().isPresent() ->
+          ApiException.unavailable(
+              "this manager does not have encryption key %s and cannot become leader"
+                  .formatted(cluster.missingKey().get()),
+              "start another manager, which sends the key to this one, or restore"
+                  + " /var/lib/personal-containers/manager/vault.json from a backup and restart"
+                  + " this manager; running services are not affected");
+      case RaftRole.NoLeader none ->
+          ApiException.noLeader(
+              "the cluster has no leader: an election is in progress, or the managers have lost"
+                  + " quorum",
+              "try again; running services are not affected");
+    };
+  }
+
+  private static ApiException leaderStalled(String reason) {
+    return ApiException.noLeader(
+        "this manager is the leader but cannot reconcile: " + reason,
+        "the manager retries automatically; if this persists, check whether its disk is full or"
+            + " slow: df -h /var/lib; journalctl -u personal-containers-manager");
+  }
+
+  private static ApiException notObservedYet() {
+    return ApiException.noLeader(
+        "the leader is still collecting the status of the nodes", "try again");
+  }
+
+  /** The leader does not reconcile until the operator recovers the cluster. */
+  private static ApiException staleState(ClusterState state) {
+    return ApiException.conflict(
+        "reconciliation is stopped: this manager's data is at revision %d, but the nodes have seen revision %d"
+            .formatted(state.ledger().revision(), state.supersededBy().orElseThrow().revision()),
+        "start this manager from its most recent disk or backup; if that is lost, run: pcctl"
+            + " cluster recover --dry-run");
+  }
+
+  public RecoveryResult recover(RequestContext apiRequest) {
+    ClusterState state = state();
+    Fence highestFence =
+        state
+            .supersededBy()
+            .orElseThrow(
+                () ->
+                    ApiException.conflict(
+                        "nothing to recover: this manager's data is up to date",
+                        "to check the cluster, run: pcctl cluster status"));
+    if (runMode(apiRequest) == RunMode.APPLY) {
+      switch (cluster.recover()) {
+        case StoreResult.Committed done ->
+            recordEvent(
+                apiRequest,
+                EventType.CLUSTER_RECOVERED,
+                EventSubject.CLUSTER,
+                "recovered the cluster from revision " + state.ledger().revision());
+        case StoreResult.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
+        case StoreResult other ->
+            throw ApiException.unavailable(
+                "the recovered cluster state could not be saved", "try again");
+      }
+    }
+    return new RecoveryResult(state.ledger().revision(), highestFence.revision());
+  }
+
+  public Optional<NodeName> leader(NodeName self) {
+    return switch (cluster.raftRole()) {
+      case RaftRole.Leader leader -> Optional.of(self);
+      case RaftRole.Follower(var leader, var term) -> Optional.of(leader.node());
+      case RaftRole.NoLeader none -> Optional.empty();
+    };
+  }
+
+  /** Previews the plan for the given state, using the latest observations. */
+  public PlanResponse plan(ClusterState state) {
+    return PlanView.preview(state.planningInput(lastPass().input()));
+  }
+
+  /** Commits a change to the cluster state that does not modify the spec. */
+  public void change(StateChangeRequest change) throws InterruptedException {
+    RejectionCapturingChange validated = new RejectionCapturingChange(change);
+    switch (cluster.change(validated)) {
+      case CommitResult.Committed done -> {}
+      case CommitResult.Rejected(String reason) -> throw validated.toException(reason);
+      case CommitResult.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
+    }
+  }
+
+  /**
+   * Commits a change that is validated against stored stacks and secrets, so no other such change
+   * may be pending before it.
+   */
+  public void changeReadingStore(StateChangeRequest change) throws InterruptedException {
+    change(StateChangeRequest.readingStore(change));
+  }
+}

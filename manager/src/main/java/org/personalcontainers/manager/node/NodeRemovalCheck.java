@@ -1,0 +1,192 @@
+package org.personalcontainers.manager.node;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.join.AdmissionRevocation;
+import org.personalcontainers.manager.store.RaftRole;
+
+/**
+ * Checks whether a node can be removed, apart from the quorum safety check, and lists the data that
+ * is lost with it. A node that was deleted from cluster.yml manually, and is therefore unmanaged,
+ * can also be removed.
+ */
+public record NodeRemovalCheck(ApiContext context, NodeName node) {
+  /** Returns whether the node is in the spec, is admitted, or is in the swarm. */
+  public boolean exists() {
+    return context.state().spec().nodes().containsKey(node)
+        || AdmissionRevocation.isAdmitted(context.cluster().documents(), node)
+        || member(context.lastPass().input()).isPresent();
+  }
+
+  private Optional<SwarmNode> member(PlanningInput input) {
+    return input.swarm().stream()
+        .flatMap(view -> view.cluster().nodes().values().stream())
+        .filter(member -> member.hostname().equals(node))
+        .findFirst();
+  }
+
+  /**
+   * Throws if the node cannot be removed.
+   *
+   * @param self this manager's node
+   */
+  public void check(NodeName self) {
+    if (context.state().spec().nodes().keySet().equals(Set.of(node))) {
+      throw ApiException.conflict(
+          "cannot remove node " + node + ": it is the only node",
+          "to delete the cluster, see \"Uninstall\" in docs/troubleshooting.md");
+    }
+    if (context.cluster().raftMembers().equals(Set.of(node))) {
+      throw ApiException.conflict(
+          "cannot remove node " + node + ": it holds the only copy of the cluster state",
+          "add nodes until there are three, so that the cluster state is replicated");
+    }
+    if (node.equals(self) && context.cluster().raftRole() instanceof RaftRole.Leader) {
+      throw ApiException.conflict(
+          "cannot remove node " + node + ": its manager is the current leader",
+          "restart the manager so that another one becomes leader, then try again; on "
+              + node
+              + ", run: systemctl restart personal-containers-manager");
+    }
+    Optional<VolumeName> volume = volumeNeedingNode();
+    if (volume.isPresent()) {
+      throw ApiException.conflict(
+          "volume \"" + volume.get() + "\" needs more nodes than would remain",
+          "add another node before removing "
+              + node
+              + ", or replace the machine: pcctl node replace "
+              + node);
+    }
+    volumeWithBrick().ifPresent(this::checkBrickOffline);
+  }
+
+  /** A cluster.yml with too few nodes for a replicated volume is always invalid. */
+  private Optional<VolumeName> volumeNeedingNode() {
+    return volumesWithTooFewNodes().filter(volume -> !isLocal(volume)).findFirst();
+  }
+
+  /** Returns the volumes that need more bricks than there would be nodes. */
+  private Stream<VolumeName> volumesWithTooFewNodes() {
+    ClusterSpec spec = context.state().spec();
+    if (!spec.nodes().containsKey(node) || spec.storage().driver() != StorageSpec.Driver.GLUSTER) {
+      return Stream.empty();
+    }
+    int remaining = spec.nodes().size() - 1;
+    return spec.storage().volumes().values().stream()
+        .filter(volume -> volume.replicas() + (volume.arbiter().isPresent() ? 1 : 0) > remaining)
+        .map(VolumeSpec::name);
+  }
+
+  /** A volume created as a local directory stays local, regardless of the current spec. */
+  private boolean isLocal(VolumeName volume) {
+    return context.state().ledger().volumes().get(volume) instanceof VolumeRecord.Local;
+  }
+
+  private Optional<VolumeName> volumeWithBrick() {
+    return NodeOutageSafetyCheck.volumesOn(context.planningInput(context.state()), node).stream()
+        .findFirst();
+  }
+
+  /**
+   * The other nodes would keep writing to the brick, even after the machine has left the cluster.
+   */
+  private void checkBrickOffline(VolumeName volume) {
+    PlanningInput input = context.lastPass().input();
+    if (input.status(node).isPresent() || isUp(input)) {
+      throw ApiException.conflict(
+          "cannot remove node "
+              + node
+              + ": it is running and has a brick of volume \""
+              + volume
+              + "\"",
+          "moving a brick to another node is not supported yet; to remove the node and lose this"
+              + " replica, shut down "
+              + node
+              + " first");
+    }
+  }
+
+  private boolean isUp(PlanningInput input) {
+    return member(input).filter(swarmNode -> swarmNode.state() != SwarmNode.State.DOWN).isPresent();
+  }
+
+  /** Lists the data that exists only on this node, so that the user sees it before confirming. */
+  public List<PlanResponse.Wait> dataLossWarnings() {
+    return context.state().ledger().volumes().entrySet().stream()
+        .flatMap(
+            volume ->
+                localDirectory(volume.getValue())
+                    .map(location -> dataLossWarning(volume.getKey(), location)))
+        .toList();
+  }
+
+  /** Returns the node's directory if the volume is local. */
+  private Stream<BrickLocation> localDirectory(VolumeRecord volumeRecord) {
+    return volumeRecord instanceof VolumeRecord.Local local
+        ? Optional.ofNullable(local.created().get(node)).stream()
+        : Stream.empty();
+  }
+
+  private PlanResponse.Wait dataLossWarning(VolumeName volume, BrickLocation location) {
+    HostPath path =
+        Optional.ofNullable(context.state().spec().storage().volumes().get(volume))
+            .map(VolumeSpec::mount)
+            .orElseGet(location::path);
+    return new PlanResponse.Wait(
+        PlanResponse.Kind.MANUAL_ACTION,
+        "volume " + volume,
+        Optional.of(node),
+        "volume %s on %s: the data in %s exists only on this node; copy it first if you need it"
+            .formatted(volume, node, path),
+        Optional.empty());
+  }
+
+  public ClusterSpec specWithoutNode() {
+    ClusterSpec spec = context.state().spec();
+    TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(spec.nodes());
+    nodes.remove(node);
+    return spec.toBuilder()
+        .nodes(nodes)
+        .storage(
+            volumesWithTooFewNodes().findAny().isPresent()
+                ? actualStorage(spec.storage())
+                : spec.storage())
+        .build();
+  }
+
+  /**
+   * Uses the local driver if no volume is replicated, which is the default of cluster.yml for two
+   * nodes.
+   */
+  private StorageSpec actualStorage(StorageSpec storage) {
+    TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(storage.volumes());
+    volumes.replaceAll((name, volume) -> isLocal(name) ? singleReplica(volume) : volume);
+    TreeSet<VolumeName> all = new TreeSet<>(volumes.keySet());
+    all.addAll(context.state().ledger().volumes().keySet());
+    boolean replicated = !all.stream().allMatch(this::isLocal);
+    return new StorageSpec(replicated ? storage.driver() : StorageSpec.Driver.LOCAL, volumes);
+  }
+
+  private static VolumeSpec singleReplica(VolumeSpec volume) {
+    return volume.toBuilder().replicas(1).arbiter(Optional.empty()).nodes(List.of()).build();
+  }
+}

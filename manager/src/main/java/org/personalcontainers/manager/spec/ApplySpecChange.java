@@ -1,0 +1,130 @@
+package org.personalcontainers.manager.spec;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
+import org.personalcontainers.core.plan.StorageDriverChangeCheck;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.Attribution;
+import org.personalcontainers.manager.history.LineDiff;
+import org.personalcontainers.manager.history.SpecHistory;
+import org.personalcontainers.manager.join.AdmissionRevocation;
+import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.store.DocumentWrite;
+
+/**
+ * Replaces the spec, provided that it is still at the expected revision.
+ *
+ * @param revision the revision that the change is based on
+ * @param removed the node that this change removes; its admission is revoked
+ */
+record ApplySpecChange(
+    ApiContext context,
+    long revision,
+    ClusterSpec spec,
+    String yaml,
+    String reason,
+    Optional<NodeName> removed,
+    Attribution attribution)
+    implements StateChangeRequest {
+  @Override
+  public Proposal apply(ClusterState state) {
+    if (state.ledger().revision() != revision) {
+      return new Proposal.Rejected(
+          "cluster.yml was changed by another request and is now at revision "
+              + state.ledger().revision());
+    }
+    Proposal.Accepted next = nextState(state);
+    List<DocumentWrite> writes = new ArrayList<>(next.writes());
+    writes.addAll(history().writes(state, entry(next.state()), yaml));
+    removed.ifPresent(
+        node -> writes.addAll(AdmissionRevocation.writes(context.cluster().documents(), node)));
+    return new Proposal.Accepted(next.state(), writes);
+  }
+
+  /** The change reads the store if it may deploy stacks or revoke an admission. */
+  @Override
+  public boolean readsStore() {
+    return !spec.stacks().isEmpty() || spec.ingress().domain().isPresent() || removed.isPresent();
+  }
+
+  /**
+   * Returns the new cluster state, including the stacks that the change deploys.
+   *
+   * @throws ApiException if the change would implicitly turn replicated volumes into local ones, or
+   *     uses unknown stack settings
+   */
+  Proposal.Accepted validatedNextState(ClusterState state) {
+    StorageDriverChangeCheck.check(state.ledger(), state.spec(), yaml)
+        .ifPresent(
+            problem -> {
+              throw ApiException.unprocessable(
+                  problem.problem() + "; nothing was changed", problem.remedy());
+            });
+    checkSettings(state);
+    return nextState(state);
+  }
+
+  /**
+   * Rejects unknown stack settings, which would have no effect. A text that is already in the
+   * history is accepted, so that rollback works.
+   */
+  private void checkSettings(ClusterState state) {
+    List<String> unknown =
+        UnknownSettingCheck.find(yaml, stackDeployer().changed(state.spec(), spec));
+    if (!unknown.isEmpty() && history().findByText(yaml).isEmpty()) {
+      throw new ApiException(
+          new ApiError(
+              ErrorCode.INVALID_SPEC,
+              "cluster.yml contains unknown stack settings; nothing was changed",
+              "fix cluster.yml and try again",
+              unknown,
+              Optional.empty()));
+    }
+  }
+
+  private Proposal.Accepted nextState(ClusterState state) {
+    ClusterState updated = state.withSpec(spec);
+    return stackDeployer()
+        .deployChanged(
+            Optional.of(state.spec()), removed.map(updated::withoutNode).orElse(updated));
+  }
+
+  private SpecStackDeployer stackDeployer() {
+    return SpecStackDeployer.of(context, attribution);
+  }
+
+  private SpecHistory history() {
+    return context.history();
+  }
+
+  private RevisionList.Entry entry(ClusterState next) {
+    return new RevisionList.Entry(
+        next.ledger().revision(), attribution.at(), attribution.by(), reason);
+  }
+
+  /** Returns a conflict error with the changes made since the base revision. */
+  ApiException outdated(ClusterState state) {
+    long currentRevision = state.ledger().revision();
+    String author =
+        history().find(currentRevision).map(past -> past.entry().by()).orElse("an unknown user");
+    String baseYaml =
+        history()
+            .find(revision)
+            .map(RevisionList.Revision::yaml)
+            .orElseGet(() -> history().yaml(state));
+    return ApiException.outdated(
+        "the change is based on revision %d, but the current revision is %d (by %s); nothing was changed"
+            .formatted(revision, currentRevision, author),
+        new ApiError.Conflict(
+            currentRevision, author, LineDiff.of(baseYaml, history().yaml(state))));
+  }
+}

@@ -1,0 +1,108 @@
+package org.personalcontainers.manager.spec;
+
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.api.ApplySpecResult;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
+import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.RequestContext;
+import org.personalcontainers.manager.cluster.UnknownOutcomeException;
+import org.personalcontainers.manager.history.LineDiff;
+import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.CommitResult;
+
+/** Validates and applies changes to cluster.yml. */
+public record SpecUpdater(ApiContext context) {
+  public static ClusterSpec parseSpec(String yaml) {
+    return switch (ClusterYaml.parse("cluster.yml", yaml)) {
+      case ClusterSpecResult.Valid(ClusterSpec spec, var origins) -> spec;
+      case ClusterSpecResult.Invalid(List<FileProblem> problems) ->
+          throw ApiException.invalidSpec(problems);
+    };
+  }
+
+  /** Returns the cluster state that applying the given cluster.yml would produce. */
+  public ClusterState stateWithSpec(String yaml, RequestContext apiRequest) {
+    ClusterState state = context.state();
+    return new SpecUpdate(state.ledger().revision(), yaml, "")
+        .toChange(context, apiRequest)
+        .validatedNextState(state)
+        .state();
+  }
+
+  /** Applies a spec update. Writes nothing for a dry run or if the text is unchanged. */
+  public ApplySpecResult applySpec(
+      SpecUpdate update, RequestContext apiRequest, EventType type, EventSubject subject)
+      throws InterruptedException {
+    ClusterState state = context.state();
+    ApplySpecChange change = update.toChange(context, apiRequest);
+    if (update.revision() != state.ledger().revision()) {
+      throw change.outdated(state);
+    }
+    String before = context.history().yaml(state);
+    if (update.yaml().equals(before) && update.removed().isEmpty()) {
+      return new ApplySpecResult(
+          ApplySpecResult.Outcome.UNCHANGED, update.revision(), "", context.plan(state));
+    }
+    ClusterState next = change.validatedNextState(state).state();
+    PlanResponse plan = context.plan(next);
+    String diff = LineDiff.of(before, update.yaml());
+    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+      return new ApplySpecResult(ApplySpecResult.Outcome.DRY_RUN, update.revision(), diff, plan);
+    }
+    commit(change);
+    context.recordEvent(
+        apiRequest,
+        type,
+        subject,
+        "changed cluster.yml to revision " + next.ledger().revision() + ": " + update.reason());
+    return new ApplySpecResult(
+        ApplySpecResult.Outcome.CHANGED, next.ledger().revision(), diff, plan);
+  }
+
+  private void commit(ApplySpecChange change) throws InterruptedException {
+    switch (context.cluster().change(change)) {
+      case CommitResult.Committed done -> {}
+      case CommitResult.Rejected(String reason) -> throw rejection(change, reason);
+      case CommitResult.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
+    }
+  }
+
+  private ApiException rejection(ApplySpecChange change, String reason) {
+    ClusterState current = context.state();
+    return current.ledger().revision() == change.revision()
+        ? ApiException.noLeader(reason, "try again")
+        : change.outdated(current);
+  }
+
+  /**
+   * A new cluster.yml submitted by a client.
+   *
+   * @param revision the revision that the client based it on
+   * @param removed the node that this update removes from the cluster
+   */
+  public record SpecUpdate(long revision, String yaml, String reason, Optional<NodeName> removed) {
+    public SpecUpdate(long revision, String yaml, String reason) {
+      this(revision, yaml, reason, Optional.empty());
+    }
+
+    private ApplySpecChange toChange(ApiContext context, RequestContext apiRequest) {
+      return new ApplySpecChange(
+          context,
+          revision,
+          parseSpec(yaml),
+          yaml,
+          reason,
+          removed,
+          context.attribution(apiRequest));
+    }
+  }
+}

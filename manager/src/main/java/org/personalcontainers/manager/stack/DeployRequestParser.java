@@ -1,0 +1,250 @@
+package org.personalcontainers.manager.stack;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.cert.CertificateDomain;
+import org.personalcontainers.core.cert.TraefikHostNames;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.ConfigOrSecret;
+import org.personalcontainers.core.compose.RenderResult;
+import org.personalcontainers.core.compose.RequiredFile;
+import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackSetting;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.Attribution;
+import org.personalcontainers.manager.cluster.NameListFormatter;
+import org.personalcontainers.manager.encryption.StoreEncryption;
+import org.personalcontainers.manager.store.DocumentSet;
+
+/**
+ * Parses and validates a submitted compose file.
+ *
+ * @param repository the repository that will store it
+ * @param specSettings the stack's settings from cluster.yml
+ * @param previous the stack's previous revision
+ */
+public record DeployRequestParser(
+    StackRepository repository,
+    StackName name,
+    SpecStackSettings specSettings,
+    Optional<StackRevision> previous) {
+  /** Leaves room for the encryption overhead. */
+  private static final int MAX_REVISION_BYTES =
+      DocumentSet.MAX_DOCUMENT_BYTES - StoreEncryption.OVERHEAD;
+
+  /**
+   * A valid, deployable stack revision.
+   *
+   * @param hostNames the host names that it serves over HTTPS
+   */
+  public record Parsed(
+      StackRevision revision, List<String> warnings, SortedSet<CertificateDomain> hostNames) {}
+
+  public Parsed parse(DeployStackRequest request, Attribution attribution) {
+    checkNoConflictWithSpec(request);
+    VariableValues settingValues = settingValues(request);
+    VariableValues values =
+        VariableValues.merge(
+            specSettings.values(),
+            settingValues,
+            new VariableValues(request.values()),
+            builtInVariables(name));
+    return switch (ComposeYaml.parse(request.file(), request.text(), values)) {
+      case ComposeParseResult.Invalid(List<FileProblem> problems) ->
+          throw ApiException.invalidStack(problems);
+      case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) ->
+          new Parsed(
+              render(request, file, valuesToStore(request, settingValues), attribution),
+              warnings(request, file, warnings),
+              TraefikHostNames.of(file));
+    };
+  }
+
+  /**
+   * Defines {@code PCCTL_STACK}, which lets a file name resources after its stack and so be
+   * deployed twice. Docker Compose's own variable for this stays unset: files use it in volume
+   * names, so setting it would restart an existing stack with new, empty volumes.
+   */
+  public static VariableValues builtInVariables(StackName name) {
+    return VariableValues.plain(Map.of("PCCTL_STACK", name.value()));
+  }
+
+  /**
+   * Returns the values of the file's documented settings, from this request or the previous
+   * revision. Values from cluster.yml are excluded, so that they are stored only there.
+   */
+  private VariableValues settingValues(DeployStackRequest request) {
+    VariableValues supplied =
+        VariableValues.merge(
+            new VariableValues(request.values()),
+            previous.map(StackRevision::settingValues).orElse(VariableValues.NONE));
+    SortedMap<VariableName, VariableValue> settingValues = new TreeMap<>();
+    for (StackSetting setting : ComposeYaml.settings(request.text(), supplied)) {
+      if (specSettings.values().find(setting.name()).isEmpty()) {
+        supplied
+            .find(setting.name())
+            .ifPresent(value -> settingValues.put(setting.name(), markSecret(setting, value)));
+      }
+    }
+    return new VariableValues(settingValues);
+  }
+
+  /** Adds the values in this request for any other variables that the file uses. */
+  private static VariableValues valuesToStore(
+      DeployStackRequest request, VariableValues settingValues) {
+    SortedMap<VariableName, VariableValue> used = new TreeMap<>(request.values());
+    used.keySet().removeIf(variable -> !request.text().contains(variable.value()));
+    return VariableValues.merge(settingValues, new VariableValues(used));
+  }
+
+  private static VariableValue markSecret(StackSetting setting, VariableValue value) {
+    return setting.isSecret() ? new VariableValue.Secret(value.reveal()) : value;
+  }
+
+  /**
+   * Also warns about unknown external secrets, which would otherwise be noticed only when the
+   * deployment fails.
+   */
+  private List<String> warnings(
+      DeployStackRequest request, ComposeFile file, List<FileProblem> parseWarnings) {
+    List<String> warnings =
+        new ArrayList<>(parseWarnings.stream().map(FileProblem::toString).toList());
+    specSettings.values().byName().keySet().stream()
+        .filter(variable -> !request.text().contains(variable.value()))
+        .map(
+            unused ->
+                "cluster.yml sets "
+                    + unused
+                    + " for stack "
+                    + name
+                    + ", but the stack does not use it")
+        .forEach(warnings::add);
+    Set<SecretName> stored = repository.secrets();
+    file.secrets().values().stream()
+        .filter(object -> object.source() instanceof ConfigOrSecret.External)
+        .map(object -> new SecretName(object.name().orElse(object.key()).value()))
+        .filter(secret -> !stored.contains(secret))
+        .map(
+            secret ->
+                "secret \""
+                    + secret
+                    + "\" is not stored in the cluster, so it must already exist in the swarm; to"
+                    + " store it, run: pcctl secret set "
+                    + secret)
+        .forEach(warnings::add);
+    return warnings;
+  }
+
+  /** Rejects a value that conflicts with cluster.yml, because one of the two would be ignored. */
+  private void checkNoConflictWithSpec(DeployStackRequest request) {
+    List<String> problems =
+        request.values().entrySet().stream()
+            .filter(
+                entry ->
+                    specSettings
+                        .values()
+                        .find(entry.getKey())
+                        .filter(value -> !value.reveal().equals(entry.getValue().reveal()))
+                        .isPresent())
+            .map(
+                entry ->
+                    "the value of " + entry.getKey() + " conflicts with the value in cluster.yml")
+            .toList();
+    if (!problems.isEmpty()) {
+      throw ApiException.invalidStack(
+          problems, "deploy without this value, or change it in cluster.yml: pcctl cluster edit");
+    }
+  }
+
+  private StackRevision render(
+      DeployStackRequest request,
+      ComposeFile file,
+      VariableValues values,
+      Attribution attribution) {
+    checkBinds(file);
+    return switch (ComposeYaml.render(file, name, files(request), repository.secrets())) {
+      case RenderResult.MissingFiles(List<ComposeRelativePath> paths) ->
+          throw ApiException.badRequest(
+              "files referenced by "
+                  + request.file()
+                  + " are missing from the request: "
+                  + NameListFormatter.format(paths),
+              "check that pcctl and the manager have the same version");
+      case RenderResult.Invalid(List<FileProblem> problems) ->
+          throw ApiException.invalidStack(problems);
+      case RenderResult.Ready(var stack, var services, SecretReferences secrets) ->
+          checkSize(
+              new StackRevision(
+                  repository.nextNumber(name),
+                  attribution.at(),
+                  attribution.by(),
+                  request.file(),
+                  request.text(),
+                  stack,
+                  services,
+                  Optional.of(secrets).filter(found -> !found.references().isEmpty()),
+                  Optional.of(values.byName()).filter(found -> !found.isEmpty()),
+                  specSettings));
+    };
+  }
+
+  private static StackRevision checkSize(StackRevision revision) {
+    if (revision.size() > MAX_REVISION_BYTES) {
+      throw ApiException.badRequest(
+          "the stack is too large: %d bytes including configs and secrets, the limit is %d"
+              .formatted(revision.size(), MAX_REVISION_BYTES),
+          "move large files to the cluster volume and mount them from there");
+    }
+    return revision;
+  }
+
+  private static Map<ComposeRelativePath, byte[]> files(DeployStackRequest request) {
+    Map<ComposeRelativePath, byte[]> files = new TreeMap<>();
+    try {
+      request.files().forEach((path, text) -> files.put(path, Base64.getDecoder().decode(text)));
+    } catch (IllegalArgumentException e) {
+      throw ApiException.badRequest(
+          "a file is not valid base64: " + e.getMessage(), "encode the file in base64");
+    }
+    return files;
+  }
+
+  /**
+   * Rejects bind mounts of local files: a mount source must exist on every node that can run the
+   * service.
+   */
+  private static void checkBinds(ComposeFile file) {
+    List<String> problems =
+        file.requiredFiles().stream()
+            .filter(localFile -> localFile.use() == RequiredFile.Use.BIND)
+            .map(
+                localFile ->
+                    "bind mount source ./"
+                        + localFile.path()
+                        + " is next to the compose file and does not exist on the nodes: copy it to"
+                        + " the cluster volume and use that path, such as /opt/docker/config/...,"
+                        + " or define a small file under configs in the compose file")
+            .toList();
+    if (!problems.isEmpty()) {
+      throw ApiException.invalidStack(problems, "copy the files and try again");
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package org.personalcontainers.manager.stack;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.yaml.ComposePrivileges;
+import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.RequestContext;
+import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.user.UserRequestException;
+
+/**
+ * Reserves privileged stacks for admins: the core stack, and stacks with settings that give access
+ * to the host. Every check passes for an admin.
+ */
+public record StackAuthorizer(Caller caller, ClusterState state, StackRepository stacks) {
+  private static final int MAX_PROBLEMS = 20;
+
+  public static StackAuthorizer of(ApiContext context, RequestContext request) {
+    return new StackAuthorizer(request.caller(), context.state(), StackRepository.of(context));
+  }
+
+  /**
+   * Checks that the caller can change the stack at all. A deployer must not replace a privileged
+   * stack, because the new services would inherit its volumes and networks. Docker names those
+   * STACK_KEY, so stacks "a" and "a_b" can share them too.
+   */
+  public void checkChange(StackName name) {
+    if (caller.role() == UserRole.ADMIN) {
+      return;
+    }
+    SortedSet<StackName> names = new TreeSet<>(state.stacks().keySet());
+    names.add(StackCatalogue.INGRESS_STACK);
+    for (StackName other : names) {
+      if (other.equals(name)) {
+        reject(
+            "changing stack \"" + name + "\"", currentPrivileges(other), "ask an admin to do this");
+      } else if (name.value().startsWith(other + "_") || other.value().startsWith(name + "_")) {
+        reject(
+            "using a name that overlaps with stack \"" + other + "\"",
+            currentPrivileges(other),
+            "choose another stack name");
+      }
+    }
+  }
+
+  /** Checks that the caller can run this content. */
+  public void checkContent(StackName name, RenderedStack content) {
+    if (caller.role() != UserRole.ADMIN) {
+      reject(
+          "running stack \"" + name + "\"",
+          privileges(name).find(content),
+          "remove these settings, or ask an admin to deploy the stack; see docs/guides/users.md");
+    }
+  }
+
+  /** Checks that the caller can change a secret that these stacks use. */
+  public void checkSecretChange(SecretName secret, List<StackName> usedBy) {
+    if (caller.role() == UserRole.ADMIN) {
+      return;
+    }
+    if (state.spec().ingress().dns().filter(dns -> !dns.zonesUsing(secret).isEmpty()).isPresent()) {
+      caller.require(UserRole.ADMIN, "changing the DNS credential \"" + secret + "\"");
+    }
+    for (StackName stack : usedBy) {
+      reject(
+          "changing a secret of stack \"" + stack + "\"",
+          currentPrivileges(stack),
+          "ask an admin to do this");
+    }
+  }
+
+  private List<String> currentPrivileges(StackName name) {
+    return name.equals(StackCatalogue.INGRESS_STACK)
+        ? List.of("the core stack runs the cluster's ingress")
+        : currentContent(name)
+            .flatMap(content -> privileges(name).find(content).stream())
+            .distinct()
+            .toList();
+  }
+
+  private Stream<RenderedStack> currentContent(StackName name) {
+    Optional<ContentHash> content =
+        switch (state.stacks().getOrDefault(name, new DesiredStack.Removed())) {
+          case DesiredStack.Running run -> Optional.of(run.content());
+          case DesiredStack.Stopped stopped -> Optional.of(stopped.content());
+          case DesiredStack.Removed _ -> Optional.empty();
+        };
+    return content.flatMap(hash -> stacks.current(name, hash)).stream()
+        .map(
+            revision ->
+                stacks
+                    .resolveSecrets(name, revision)
+                    .map(SecretReferences.Resolved::stack)
+                    .orElse(revision.stack()));
+  }
+
+  /** Portainer's data gives access to Docker, also if it is written before Portainer starts. */
+  private ComposePrivileges privileges(StackName name) {
+    List<Path> reserved = new ArrayList<>();
+    for (VolumeSpec volume : state.spec().storage().volumes().values()) {
+      if (volume.tree() == VolumeSpec.Layout.STANDARD) {
+        reserved.add(Path.of(volume.mount().value(), "private"));
+        reserved.add(Path.of(volume.mount().value(), "services", "portainer"));
+      }
+    }
+    currentContent(StackCatalogue.INGRESS_STACK)
+        .map(ComposePrivileges::bindSources)
+        .forEach(reserved::addAll);
+    return new ComposePrivileges(state.spec(), name, reserved);
+  }
+
+  private static void reject(String action, List<String> problems, String remedy) {
+    if (!problems.isEmpty()) {
+      throw new UserRequestException(
+          new ApiError(
+              ErrorCode.FORBIDDEN,
+              action + " requires the admin role",
+              remedy,
+              problems.stream().limit(MAX_PROBLEMS).toList(),
+              Optional.empty()));
+    }
+  }
+}

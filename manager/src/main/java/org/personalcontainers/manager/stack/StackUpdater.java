@@ -1,0 +1,288 @@
+package org.personalcontainers.manager.stack;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.ApplySpecResult.Outcome;
+import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.cert.CertificateDomain;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.RequestContext;
+import org.personalcontainers.manager.history.LineDiff;
+import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
+
+/** Deploys, rolls back and removes one stack. */
+public record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup) {
+  public StackUpdater(ApiContext context, StackName name) {
+    this(context, name, new StackStateLookup(context, name));
+  }
+
+  public DeployStackResult deploy(DeployStackRequest request, RequestContext apiRequest)
+      throws InterruptedException {
+    context.lastPass();
+    StackAuthorizer.of(context, apiRequest).checkChange(name);
+    DeployRequestParser.Parsed parsed = parser().parse(request, context.attribution(apiRequest));
+    StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
+    List<String> warnings = new ArrayList<>(parsed.warnings());
+    warnings.addAll(missingEmailWarnings(parsed.hostNames()));
+    warnings.addAll(missingIngressWarnings(parsed.hostNames()));
+    warnings.addAll(networkWarnings(parsed.revision()));
+    return submit(parsed.revision(), warnings, apiRequest);
+  }
+
+  /** Without a certificate, browsers show a warning whose cause is not obvious. */
+  private List<String> missingEmailWarnings(SortedSet<CertificateDomain> names) {
+    return names.isEmpty() || context.state().spec().ingress().email().isPresent()
+        ? List.of()
+        : List.of(
+            "no certificate is ordered for "
+                + names.first()
+                + " because ingress.email is not set in cluster.yml; to set it, run: pcctl cluster"
+                + " edit");
+  }
+
+  /** Only a warning, because the operator may run a different reverse proxy. */
+  private List<String> missingIngressWarnings(SortedSet<CertificateDomain> names) {
+    boolean hasIngress =
+        name.equals(StackCatalogue.INGRESS_STACK)
+            || context.state().stacks().containsKey(StackCatalogue.INGRESS_STACK);
+    return names.isEmpty() || hasIngress
+        ? List.of()
+        : List.of(
+            names.first()
+                + " is not reachable yet because the ingress (Traefik) is not deployed; to deploy"
+                + " it, run: pcctl stack deploy core");
+  }
+
+  /** Services restart when a network definition changes, but the network itself stays the same. */
+  private List<String> networkWarnings(StackRevision revision) {
+    return currentRevision()
+        .filter(_ -> lookup.observed().isPresent())
+        .map(before -> new NetworkChangeWarnings(name, before).of(revision))
+        .orElseGet(List::of);
+  }
+
+  private DeployRequestParser parser() {
+    return new DeployRequestParser(
+        StackRepository.of(context), name, specSettings(), currentRevision());
+  }
+
+  /** Redeploys the revision before the current one. */
+  public DeployStackResult rollback(RequestContext apiRequest) throws InterruptedException {
+    context.lastPass();
+    StackAuthorizer.of(context, apiRequest).checkChange(name);
+    // Read first, so that any concurrent deployment is detected at commit time.
+    int next = StackRepository.of(context).nextNumber(name);
+    if (lookup.currentContent().isEmpty()) {
+      throw notFound();
+    }
+    checkExpectedContent(apiRequest);
+    StackRevisionRetention retention = StackRevisionRetention.of(context, context.state(), name);
+    StackRevision target =
+        rollbackTarget(retention)
+            .orElseThrow(
+                () ->
+                    ApiException.conflict(
+                        "stack \"" + name + "\" has no previous revision",
+                        "to deploy another file, run: pcctl stack deploy FILE --name " + name));
+    // If only a secret caused the failure, the file is good and must stay a rollback target.
+    int position = retention.hasSecretFailed() ? next : target.position();
+    return submit(
+        target.redeployed(next, position, context.clock().instant(), apiRequest.actor()),
+        List.of(),
+        apiRequest);
+  }
+
+  /** An automatic rollback must undo only the client's own deployment. */
+  private void checkExpectedContent(RequestContext apiRequest) {
+    Optional<String> from = apiRequest.query(ApiParameters.FROM_CONTENT).map(ContentHash::value);
+    if (from.isPresent() && !from.equals(lookup.currentContent().map(ContentHash::value))) {
+      throw ApiException.conflict(
+          "stack \""
+              + name
+              + "\" was not rolled back because it has been deployed again in the meantime",
+          "to check the stack, run: pcctl stack ps " + name);
+    }
+  }
+
+  /**
+   * Skips revisions that were already rolled back. If a rollback failed, returns the revision that
+   * is still running.
+   */
+  private Optional<StackRevision> rollbackTarget(StackRevisionRetention retention) {
+    Optional<StackRevision> current = retention.current();
+    boolean failed = hasDeployFailed(retention);
+    int end = current.filter(_ -> !failed).map(StackRevision::position).orElse(Integer.MAX_VALUE);
+    return stillRunning(retention)
+        .or(
+            () ->
+                StackRepository.of(context).revisions(name).stream()
+                    .filter(revision -> revision.number() < end)
+                    .filter(revision -> current.filter(revision::hasSameContent).isEmpty())
+                    .findFirst());
+  }
+
+  private boolean hasDeployFailed(StackRevisionRetention retention) {
+    return retention.hasFailed() || context.cluster().deployError(name).isPresent();
+  }
+
+  /**
+   * Returns the revision that is still running after swarm rolled back, or Docker rejected, the
+   * last deployment.
+   */
+  Optional<StackRevision> stillRunning() {
+    return stillRunning(StackRevisionRetention.of(context, context.state(), name));
+  }
+
+  private Optional<StackRevision> stillRunning(StackRevisionRetention retention) {
+    return hasDeployFailed(retention) ? retention.stillRunning() : Optional.empty();
+  }
+
+  ApiException notManaged() {
+    return lookup.observed().isEmpty() ? notFound() : deployedExternally();
+  }
+
+  private ApiException deployedExternally() {
+    return ApiException.conflict(
+        "stack \"" + name + "\" was not deployed with pcctl",
+        "to remove it, run on a swarm manager: docker stack rm " + name);
+  }
+
+  private ApiException notFound() {
+    return ApiException.notFound(
+        "stack \"" + name + "\" not found", "to list stacks, run: pcctl stack ls");
+  }
+
+  private DeployStackResult submit(
+      StackRevision revision, List<String> warnings, RequestContext apiRequest)
+      throws InterruptedException {
+    SecretReferences.Resolved resolved = resolveSecrets(StackRepository.of(context), revision);
+    StackAuthorizer.of(context, apiRequest).checkContent(name, resolved.stack());
+    DesiredStack.Running desired =
+        lookup.desired(resolved).withSettings(revision.specSettings().content());
+    List<DeployStackResult.Service> services = lookup.changes(desired);
+    boolean same =
+        lookup.running().filter(run -> isSame(run, desired)).isPresent() && services.isEmpty();
+    if (same || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+      Outcome outcome = same ? Outcome.UNCHANGED : Outcome.DRY_RUN;
+      return new DeployStackResult(
+          name, outcome, desired.content(), services, warnings, diff(revision));
+    }
+    lookup.checkObserved();
+    context.changeReadingStore(state -> proposal(state, revision, desired));
+    return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, warnings);
+  }
+
+  private String diff(StackRevision revision) {
+    return currentRevision().map(before -> LineDiff.of(before.text(), revision.text())).orElse("");
+  }
+
+  private Optional<StackRevision> currentRevision() {
+    return lookup
+        .currentContent()
+        .flatMap(content -> StackRepository.of(context).current(name, content));
+  }
+
+  private static boolean isSame(DesiredStack.Running one, DesiredStack.Running other) {
+    return one.content().equals(other.content()) && one.settings().equals(other.settings());
+  }
+
+  public SpecStackSettings specSettings() {
+    return SpecStackSettings.of(context.state().spec(), name);
+  }
+
+  /** Renders the revision with the current values of its secrets. */
+  SecretReferences.Resolved resolveSecrets(
+      StackRepository stackRepository, StackRevision revision) {
+    List<StackRevision> inUse = StackRevisionRetention.of(context, context.state(), name).inUse();
+    return stackRepository
+        .resolveSecrets(name, revision)
+        .map(StackStateLookup::checkSize)
+        .map(new TraefikNameCheck(context.state(), stackRepository, name, inUse)::validate)
+        .orElseThrow(() -> missingSecret(stackRepository, revision));
+  }
+
+  private ApiException missingSecret(StackRepository stackRepository, StackRevision revision) {
+    SecretName first = stackRepository.missingSecrets(revision).first();
+    return ApiException.conflict(
+        "the stack uses secret \"" + first + "\", which no longer exists or cannot be read",
+        "to set it again, run: pcctl secret set " + first);
+  }
+
+  /** Runs on the reconciler thread, so no other change can interleave. */
+  private Proposal proposal(
+      ClusterState state, StackRevision revision, DesiredStack.Running desired) {
+    StackRepository stackRepository = StackRepository.of(context);
+    boolean same =
+        resolveSecrets(stackRepository, revision).stack().content().equals(desired.content());
+    StackRevisionRetention retention = StackRevisionRetention.of(context, state, name);
+    return stackRepository.nextNumber(name) == revision.number() && same
+        ? new Proposal.Accepted(
+            state.withStacks(
+                lookup.with(
+                    state.stacks(),
+                    desired.withLastGoodRevision(retention.lastRunRevision(revision)))),
+            retention.writes(revision))
+        : new Proposal.Rejected(
+            "stack \"" + name + "\" or one of its secrets was changed concurrently");
+  }
+
+  /** Removes the stack. Stacks deployed outside of pcctl are rejected. */
+  public DeployStackResult remove(RequestContext apiRequest) throws InterruptedException {
+    context.lastPass();
+    StackAuthorizer.of(context, apiRequest).checkChange(name);
+    if (lookup.currentContent().isEmpty()
+        && lookup.observed().filter(StackStatus::isManaged).isEmpty()) {
+      throw notManaged();
+    }
+    List<DeployStackResult.Service> services = removedServices();
+    ContentHash content = lookup.currentContent().orElse(ContentHash.of(new byte[0]));
+    List<String> warnings = new ArrayList<>(stillInSpecWarnings());
+    currentRevision()
+        .map(new RetainedDataWarnings(context.state().spec())::of)
+        .ifPresent(warnings::addAll);
+    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+      return new DeployStackResult(name, Outcome.DRY_RUN, content, services, warnings);
+    }
+    context.changeReadingStore(
+        state ->
+            new Proposal.Accepted(
+                state.withStacks(lookup.with(state.stacks(), new DesiredStack.Removed())),
+                StackRepository.of(context).deleteRevisions(name)));
+    return new DeployStackResult(name, Outcome.CHANGED, content, services, warnings);
+  }
+
+  /**
+   * Lists the stored services if none is running, so that the user still has to confirm deleting
+   * the stored revisions.
+   */
+  private List<DeployStackResult.Service> removedServices() {
+    List<DeployStackResult.Service> observed = lookup.allServices(DeployStackResult.Kind.REMOVE);
+    return observed.isEmpty()
+        ? currentRevision().stream()
+            .flatMap(revision -> revision.services().keySet().stream())
+            .map(service -> new DeployStackResult.Service(service, DeployStackResult.Kind.REMOVE))
+            .toList()
+        : observed;
+  }
+
+  private List<String> stillInSpecWarnings() {
+    return context.state().spec().stacks().containsKey(name)
+        ? List.of(
+            "the stack is still listed in cluster.yml; to remove it there, run: pcctl cluster edit")
+        : List.of();
+  }
+}

@@ -1,0 +1,233 @@
+package org.personalcontainers.manager.stack;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.StackList.State;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ClusterSnapshot;
+
+/**
+ * Builds the API representation of the stacks.
+ *
+ * @param deploying the stacks that a step may be deploying right now
+ * @param deployError returns the reason why a stack's last deploy step failed
+ */
+public record StackView(
+    PlanningInput input,
+    Set<StackName> deploying,
+    StackRepository repository,
+    Function<StackName, Optional<String>> deployError) {
+  private static final String SWARM_UNAVAILABLE = "no swarm manager is reachable";
+
+  /**
+   * Uses the current cluster state, so that stacks deployed since the last observation are
+   * included.
+   */
+  public static StackView of(ApiContext context, ClusterSnapshot snapshot) {
+    return new StackView(
+        context.state().planningInput(snapshot.input()),
+        DeployingStacks.of(snapshot.input(), snapshot.plan()),
+        StackRepository.of(context),
+        context.cluster()::deployError);
+  }
+
+  public static String describe(DeployStackResult.Kind kind) {
+    return switch (kind) {
+      case CREATE -> "created";
+      case UPDATE -> "updated";
+      case REMOVE -> "removed";
+      case STOP -> "stopped";
+    };
+  }
+
+  public List<StackList.Stack> all() {
+    TreeSet<StackName> names = new TreeSet<>(input.stacks().keySet());
+    observedStacks().ifKnown().ifPresent(stacks -> names.addAll(stacks.keySet()));
+    return names.stream().flatMap(name -> of(name).stream()).toList();
+  }
+
+  private Fact<SortedMap<StackName, StackStatus>> observedStacks() {
+    return input
+        .swarm()
+        .map(view -> view.cluster().stacks())
+        .orElseGet(() -> Fact.unknown(SWARM_UNAVAILABLE));
+  }
+
+  /** Returns empty for a stack whose removal is complete. */
+  private Optional<StackList.Stack> of(StackName name) {
+    Optional<DesiredStack> desired = Optional.ofNullable(input.stacks().get(name));
+    return switch (observedStacks()) {
+      case Fact.Known<SortedMap<StackName, StackStatus>>(var stacks) ->
+          of(name, desired, Optional.ofNullable(stacks.get(name)));
+      case Fact.Unknown<SortedMap<StackName, StackStatus>>(String reason) ->
+          Optional.of(
+              new StackList.Stack(name, State.UNKNOWN, reason, source(name, desired), List.of()));
+    };
+  }
+
+  private Optional<StackList.Stack> of(
+      StackName name, Optional<DesiredStack> desired, Optional<StackStatus> observed) {
+    if (desired.isEmpty()) {
+      return observed.map(stack -> fromObservation(name, State.UNMANAGED, stack));
+    }
+    return switch (desired.get()) {
+      case DesiredStack.Removed removed ->
+          observed
+              .map(
+                  stack ->
+                      fromObservation(
+                          name, stack.isManaged() ? State.REMOVING : State.UNMANAGED, stack))
+              .or(() -> removingWhileDeploying(name));
+      case DesiredStack.Stopped stopped -> Optional.of(stopped(name, stopped, observed));
+      case DesiredStack.Running run -> Optional.of(running(name, run, observed));
+    };
+  }
+
+  /** Handles a removed stack whose deployment is still in flight and has not been observed yet. */
+  private Optional<StackList.Stack> removingWhileDeploying(StackName name) {
+    return deploying.contains(name)
+        ? Optional.of(new StackList.Stack(name, State.REMOVING, "", Optional.empty(), List.of()))
+        : Optional.empty();
+  }
+
+  /** Describes a stack from its observed state only. */
+  private static StackList.Stack fromObservation(
+      StackName name, State state, StackStatus observed) {
+    List<StackList.Service> services = new ArrayList<>();
+    observed
+        .services()
+        .forEach((service, found) -> services.add(toService(service, found, upToDateState(found))));
+    return new StackList.Stack(name, state, "", Optional.empty(), services);
+  }
+
+  private StackList.Stack stopped(
+      StackName name, DesiredStack.Stopped desired, Optional<StackStatus> observed) {
+    if (observed.isPresent()) {
+      return fromObservation(
+          name, observed.get().isManaged() ? State.REMOVING : State.UNMANAGED, observed.get());
+    }
+    State state = deploying.contains(name) ? State.REMOVING : State.STOPPED;
+    Optional<StackRevision> revision = repository.find(name, desired.content());
+    List<StackList.Service> services =
+        revision
+            .map(StackRevision::services)
+            .orElseGet(Collections::emptySortedMap)
+            .keySet()
+            .stream()
+            .map(service -> new StackList.Service(service, "", 0, 0, state, ""))
+            .toList();
+    return new StackList.Stack(
+        name, state, "", revision.map(stored -> source(stored, desired.content())), services);
+  }
+
+  private StackList.Stack running(
+      StackName name, DesiredStack.Running run, Optional<StackStatus> observed) {
+    SortedMap<ServiceName, ServiceStatus> existing =
+        observed.map(StackStatus::services).orElseGet(Collections::emptySortedMap);
+    TreeSet<ServiceName> names = new TreeSet<>(run.services().keySet());
+    names.addAll(existing.keySet());
+    List<StackList.Service> services =
+        names.stream()
+            .map(
+                service ->
+                    of(
+                        service,
+                        Optional.ofNullable(run.services().get(service)),
+                        Optional.ofNullable(existing.get(service)),
+                        run.since()))
+            .toList();
+    State worst =
+        services.stream().map(StackList.Service::state).max(BY_SEVERITY).orElse(State.STARTING);
+    Optional<String> reason = worst == State.RUNNING ? Optional.empty() : deployError.apply(name);
+    State state = worst == State.STARTING && reason.isPresent() ? State.FAILED : worst;
+    return new StackList.Stack(
+        name, state, reason.orElse(""), source(name, Optional.of(run)), services);
+  }
+
+  private static final Comparator<State> BY_SEVERITY =
+      Comparator.comparingInt(
+          state ->
+              switch (state) {
+                case RUNNING -> 0;
+                case STARTING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
+                case FAILED -> 2;
+                case ROLLED_BACK -> 3;
+              });
+
+  private static StackList.Service of(
+      ServiceName name,
+      Optional<ContentHash> desired,
+      Optional<ServiceStatus> observed,
+      long since) {
+    if (observed.isEmpty()) {
+      return new StackList.Service(name, "", 0, 0, State.STARTING, "");
+    }
+    if (desired.isEmpty()) {
+      return toService(name, observed.get(), State.REMOVING);
+    }
+    boolean upToDate = observed.get().content().equals(desired);
+    return toService(
+        name,
+        observed.get(),
+        upToDate ? upToDateState(observed.get()) : outdatedState(observed.get(), since));
+  }
+
+  private static StackList.Service toService(
+      ServiceName name, ServiceStatus observed, State state) {
+    String note = state == State.RUNNING ? "" : observed.error().orElse("");
+    return new StackList.Service(
+        name, observed.image(), observed.running(), observed.desired(), state, note);
+  }
+
+  /** A service can also have the desired content because swarm rolled back to it. */
+  private static State upToDateState(ServiceStatus observed) {
+    return switch (observed.rollout()) {
+      case UPDATING, ROLLING_BACK -> State.STARTING;
+      case PAUSED -> State.FAILED;
+      case STEADY, ROLLED_BACK -> {
+        boolean runs = observed.running() >= observed.desired();
+        yield runs ? State.RUNNING : observed.error().isPresent() ? State.FAILED : State.STARTING;
+      }
+    };
+  }
+
+  /** A rollback that happened before this revision was deployed does not count against it. */
+  private static State outdatedState(ServiceStatus observed, long since) {
+    return switch (observed.rollout()) {
+      case STEADY, UPDATING -> State.STARTING;
+      case PAUSED, ROLLING_BACK, ROLLED_BACK ->
+          observed.version() > since ? State.ROLLED_BACK : State.STARTING;
+    };
+  }
+
+  private Optional<StackList.Source> source(StackName name, Optional<DesiredStack> desired) {
+    return desired.flatMap(
+        desiredStack ->
+            desiredStack instanceof DesiredStack.Running run
+                ? repository
+                    .find(name, run.content())
+                    .map(revision -> source(revision, run.content()))
+                : Optional.empty());
+  }
+
+  private static StackList.Source source(StackRevision revision, ContentHash content) {
+    return new StackList.Source(content, revision.file(), revision.at(), revision.by());
+  }
+}

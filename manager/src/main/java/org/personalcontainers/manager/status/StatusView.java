@@ -1,0 +1,155 @@
+package org.personalcontainers.manager.status;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.certificates.CertificateWarnings;
+import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.cluster.ClusterSnapshot;
+import org.personalcontainers.manager.preview.PlanView;
+
+/**
+ * Builds the cluster status from the latest observations.
+ *
+ * @param self this manager's node
+ */
+public record StatusView(ClusterAccess cluster, NodeName self) {
+  public ClusterStatus of(ClusterSnapshot snapshot, Optional<NodeName> leader) {
+    StuckSteps stuck = new StuckSteps(cluster.stuck(), cluster.delayed());
+    List<ClusterStatus.Node> nodes = stuck.withoutStuckJobs(NodeView.all(snapshot));
+    List<PlanResponse.Step> next =
+        stuck.without(PlanView.steps(1, HealWarnings.withoutHeals(snapshot.plan())));
+    List<PlanResponse.Wait> waiting = new ArrayList<>(PlanView.waits(snapshot.plan()));
+    waiting.addAll(stuck.waits());
+    waiting.addAll(RaftMemberWarnings.unreachable(snapshot.input(), cluster));
+    waiting.addAll(RaftMemberWarnings.missing(snapshot.input(), cluster));
+    waiting.addAll(UnadmittedNodeWarnings.all(snapshot.input(), cluster.documents()));
+    waiting.addAll(HealWarnings.of(snapshot.plan()));
+    waiting.addAll(CertificateWarnings.all(snapshot.input(), cluster.documents()));
+    ClusterStatus unhashed =
+        new ClusterStatus(
+            "",
+            snapshot.input().spec().cluster(),
+            snapshot.input().ledger().revision(),
+            snapshot.cached().isPresent()
+                ? stateWithoutOwnPass(leader)
+                : state(stuck, nodes, next, waiting),
+            leader,
+            new ManagerView(cluster, self).all(),
+            snapshot
+                .cached()
+                .map(
+                    cached ->
+                        new ClusterStatus.CacheInfo(cached.source(), cached.age().toSeconds())),
+            nodes,
+            next,
+            waiting);
+    String hash = hash(withoutVolatileFields(unhashed));
+    // Added after hashing: these entries can differ on every pass without the status changing.
+    cluster.stallReason().map(this::stalledWarning).ifPresent(waiting::addFirst);
+    waiting.addAll(HealWarnings.unknownHealCounts(snapshot.input(), snapshot.plan()));
+    return with(hash, unhashed.cached(), nodes, waiting, unhashed);
+  }
+
+  private PlanResponse.Wait stalledWarning(String reason) {
+    return new PlanResponse.Wait(
+        PlanResponse.Kind.NODE,
+        "managers",
+        Optional.of(self),
+        "the leader " + self + " cannot reconcile: " + reason,
+        Optional.empty());
+  }
+
+  /**
+   * Cached observations never count as converged. The leader is either about to observe or stalled.
+   */
+  private ClusterStatus.State stateWithoutOwnPass(Optional<NodeName> leader) {
+    return leader.isPresent() && cluster.stallReason().isEmpty()
+        ? ClusterStatus.State.RECONCILING
+        : ClusterStatus.State.BLOCKED;
+  }
+
+  private static ClusterStatus.State state(
+      StuckSteps stuck,
+      List<ClusterStatus.Node> nodes,
+      List<PlanResponse.Step> next,
+      List<PlanResponse.Wait> waiting) {
+    if (stuck.hasDelayed()
+        || !next.isEmpty()
+        || nodes.stream().anyMatch(node -> !node.activities().isEmpty())) {
+      return ClusterStatus.State.RECONCILING;
+    }
+    if (hasWait(waiting, PlanResponse.Kind.NODE, PlanResponse.Kind.SAFETY)) {
+      return ClusterStatus.State.BLOCKED;
+    }
+    if (hasWait(waiting, PlanResponse.Kind.APPROVAL)) {
+      return ClusterStatus.State.APPROVAL_REQUIRED;
+    }
+    if (hasWait(waiting, PlanResponse.Kind.MANUAL_ACTION)) {
+      return ClusterStatus.State.MANUAL_ACTION_REQUIRED;
+    }
+    // A step that waits for an earlier step is blocked either briefly or by one of the reasons
+    // above.
+    return hasWait(waiting, PlanResponse.Kind.DEPENDENCY)
+        ? ClusterStatus.State.BLOCKED
+        : ClusterStatus.State.CONVERGED;
+  }
+
+  private static boolean hasWait(List<PlanResponse.Wait> waiting, PlanResponse.Kind... kinds) {
+    return waiting.stream().anyMatch(wait -> List.of(kinds).contains(wait.kind()));
+  }
+
+  private static ClusterStatus with(
+      String hash,
+      Optional<ClusterStatus.CacheInfo> cached,
+      List<ClusterStatus.Node> nodes,
+      List<PlanResponse.Wait> waiting,
+      ClusterStatus status) {
+    return new ClusterStatus(
+        hash,
+        status.cluster(),
+        status.revision(),
+        status.state(),
+        status.leader(),
+        status.managers(),
+        cached,
+        nodes,
+        status.next(),
+        waiting);
+  }
+
+  /** Removes durations, so that the passing of time does not change the hash. */
+  private static String withoutVolatileFields(ClusterStatus status) {
+    return with(
+            "",
+            status.cached().map(cached -> new ClusterStatus.CacheInfo(cached.by(), 0)),
+            status.nodes().stream().map(StatusView::withoutVolatileFields).toList(),
+            status.waiting().stream().map(RaftMemberWarnings::withoutReason).toList(),
+            status)
+        .toString();
+  }
+
+  /** Also removes the error of an unreachable node, which can differ between attempts. */
+  private static ClusterStatus.Node withoutVolatileFields(ClusterStatus.Node node) {
+    return node.with(
+        node.state() == ClusterStatus.NodeState.UNREACHABLE ? "" : node.note(),
+        node.activities().stream().map(job -> new ClusterStatus.Activity(job.text(), 0)).toList());
+  }
+
+  private static String hash(String text) {
+    try {
+      byte[] digest =
+          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().formatHex(digest, 0, 8);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available", e);
+    }
+  }
+}
