@@ -17,7 +17,7 @@ import org.personalcontainers.lab.sim.world.DiskSnapshot;
 final class FaultInjector {
   private final SimulationContext context;
   private final SimOperator operator;
-  private final RedundancyGuard guard;
+  private final DiskLossSafetyCheck safetyCheck;
   private final List<DeferredFault> deferred = new ArrayList<>();
   private Mode mode = Mode.ACTIVE;
 
@@ -33,7 +33,7 @@ final class FaultInjector {
   FaultInjector(SimulationContext context, SimOperator operator) {
     this.context = context;
     this.operator = operator;
-    this.guard = new RedundancyGuard(context);
+    this.safetyCheck = new DiskLossSafetyCheck(context);
   }
 
   void schedule(Scenario scenario) {
@@ -193,7 +193,7 @@ final class FaultInjector {
         && context.power().dead().isEmpty()
         && machine.isOn()
         && context.store().canLose(machine)
-        && guard.canLoseSwarmNode(node)) {
+        && safetyCheck.canLoseSwarmNode(node)) {
       context.recordFault(FaultKind.POWER_CUT, node);
       context.power().powerOffPermanently(machine);
     }
@@ -206,7 +206,7 @@ final class FaultInjector {
 
   private void wipe(DisksWiped wiped) {
     SimNode node = context.nodes().get(wiped.node());
-    if (guard.canLoseDisks(node.name())) {
+    if (safetyCheck.canLoseDisks(node.name())) {
       powerCut(FaultKind.DISKS_WIPED, node.name(), wiped.downtime());
       node.write(NodeDisk.EMPTY);
       context.machines().wipe(node.name());
@@ -215,7 +215,7 @@ final class FaultInjector {
 
   private void wipeBricks(ScenarioEvent.BricksWiped wiped) {
     SimNode node = context.nodes().get(wiped.node());
-    if (node.isOn() && guard.canLoseBricks(node.name())) {
+    if (node.isOn() && safetyCheck.canLoseBricks(node.name())) {
       powerCut(FaultKind.BRICKS_WIPED, node.name(), wiped.downtime());
       context.machines().wipeBricks(node.name());
     }
@@ -247,7 +247,7 @@ final class FaultInjector {
 
   private void restoreImage(
       FaultKind kind, SimNode node, NodeDisk nodeDisk, DiskSnapshot snapshot, long downtime) {
-    if (mode == Mode.ACTIVE && node.isOn() && guard.canLoseDisks(node.name())) {
+    if (mode == Mode.ACTIVE && node.isOn() && safetyCheck.canLoseDisks(node.name())) {
       powerCut(kind, node.name(), downtime);
       node.write(nodeDisk);
       context.machines().restore(node.name(), snapshot);

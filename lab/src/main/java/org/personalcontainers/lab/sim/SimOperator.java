@@ -74,7 +74,8 @@ final class SimOperator {
    */
   private boolean isIndispensable(NodeName node) {
     boolean isManager =
-        context.nodes().find(node).isPresent() && !new RedundancyGuard(context).isNotManager(node);
+        context.nodes().find(node).isPresent()
+            && !new DiskLossSafetyCheck(context).isNotManager(node);
     return isManager
         || context
             .store()

@@ -179,7 +179,7 @@ final class MembershipPass {
     if (countToAdd(freeSlots()) == 0) {
       return;
     }
-    List<RaftPeer> ready = new MemberCandidates(store, context, desired, statuses).invite();
+    List<RaftPeer> ready = new RaftMemberInviter(store, context, desired, statuses).invite();
     for (RaftPeer candidate : ready.subList(0, countToAdd(ready.size()))) {
       if (!tryAdd(candidate)) {
         return;

@@ -61,7 +61,7 @@ final class IngressParser {
           .orDefault(IngressSpec.DEFAULT.challenge(), "requires only port 80");
   static final String ZONES =
       KEYS.optionalCollection(
-          "zones", DnsParser.KEYS.byName(), spec -> spec.dns().map(DnsSpec::zones));
+          "zones", IngressZonesParser.KEYS.byName(), spec -> spec.dns().map(DnsSpec::zones));
   static final String WILDCARDS =
       KEYS.optionalCollection(
           "wildcards", ValuePrinter.list(), spec -> spec.dns().map(DnsSpec::wildcards));
@@ -84,7 +84,7 @@ final class IngressParser {
     Optional<Challenge> challenge = fields.read(CHALLENGE);
     challenge.ifPresent(spec::challenge);
     spec.ca(fields.read(CA));
-    spec.dns(new DnsParser(context, fields).parse(challenge));
+    spec.dns(new IngressZonesParser(context, fields).parse(challenge));
     return spec.build();
   }
 

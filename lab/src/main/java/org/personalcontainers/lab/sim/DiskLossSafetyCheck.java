@@ -17,10 +17,10 @@ import org.personalcontainers.core.status.SwarmStatus;
  * Checks whether a machine's disks can be destroyed without losing a quorum or the last replica of
  * any data.
  */
-final class RedundancyGuard {
+final class DiskLossSafetyCheck {
   private final SimulationContext context;
 
-  RedundancyGuard(SimulationContext context) {
+  DiskLossSafetyCheck(SimulationContext context) {
     this.context = context;
   }
 
@@ -64,7 +64,8 @@ final class RedundancyGuard {
     if (view.isEmpty()) {
       return false;
     }
-    long managers = view.get().nodes().values().stream().filter(RedundancyGuard::isManager).count();
+    long managers =
+        view.get().nodes().values().stream().filter(DiskLossSafetyCheck::isManager).count();
     long remaining = others(name).filter(status -> isActiveManager(view.get(), status)).count();
     return remaining * 2 > managers;
   }

@@ -26,11 +26,12 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses {@code ingress.zones} and {@code ingress.wildcards}. */
-final class DnsParser {
+final class IngressZonesParser {
   static final SpecSection<DnsZone> KEYS = new SpecSection<>();
 
   private static final SpecKey<Provider> PROVIDER =
-      KEYS.key("provider", ScalarTypes.oneOf(Provider.values()), DnsParser::providerOf).required();
+      KEYS.key("provider", ScalarTypes.oneOf(Provider.values()), IngressZonesParser::providerOf)
+          .required();
   private static final SpecKey<SecretName> SECRET =
       KEYS.key("secret", ScalarTypes.name("dns_token", SecretName::new), DnsZone::secret)
           .required();
@@ -60,12 +61,12 @@ final class DnsParser {
   private static final String WILDCARD_PREFIX = "*.";
 
   private static final ScalarType<DomainName> WILDCARD =
-      ScalarTypes.custom("example.org", DnsParser::wildcard);
+      ScalarTypes.custom("example.org", IngressZonesParser::wildcard);
 
   private final ParseContext context;
   private final MappingReader ingress;
 
-  DnsParser(ParseContext context, MappingReader ingress) {
+  IngressZonesParser(ParseContext context, MappingReader ingress) {
     this.context = context;
     this.ingress = ingress;
   }

@@ -13,13 +13,13 @@ import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 
 /**
- * The managers that should be Raft members but are not yet. An invited manager serves no requests
- * until it is added.
+ * Invites the managers that should be Raft members but are not yet. An invited manager serves no
+ * requests until it is added.
  *
  * @param desired the nodes that should be managers, in order of preference
  * @param statuses the managers that responded; updated in place
  */
-record MemberCandidates(
+record RaftMemberInviter(
     DocumentStore store,
     MembershipContext context,
     SequencedSet<NodeName> desired,
