@@ -86,7 +86,8 @@ final class LocalStorageStepExecutor {
       StorageStep.CompleteHandshake step, @Nullable GlusterPeer peer) {
     if (peer == null) {
       return StepResults.stale(
-          "Gluster on this node has no peer " + step.peer() + " with ID " + step.expected());
+          "cannot finish connecting to Gluster peer %s: this node's peer list no longer contains its ID %s"
+              .formatted(step.peer(), step.expected()));
     }
     return switch (peer.state()) {
       case IN_CLUSTER, REJECTED -> StepResults.done();

@@ -59,7 +59,9 @@ final class NodeLabelCommand implements CliCommand {
         remove.add(parseName(argument.substring(0, argument.length() - 1)));
       } else {
         throw CliException.invalidInput(
-            "invalid label \"" + argument + "\": expected NAME=VALUE or NAME-");
+            "invalid label \""
+                + argument
+                + "\": use NAME=VALUE to set a label, or NAME- to remove it");
       }
     }
     return new NodeLabelChange(set, remove);

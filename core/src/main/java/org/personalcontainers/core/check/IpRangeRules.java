@@ -87,7 +87,10 @@ final class IpRangeRules {
   private void checkPool(Allocation allocation) {
     if (context.spec().networks().get(allocation.network()) instanceof NetworkSpec.Macvlan macvlan
         && !macvlan.pool().contains(allocation.range())) {
-      conflict(allocation, "it is outside the pool " + macvlan.pool());
+      conflict(
+          allocation,
+          "this range for node %s is outside the pool %s of network %s"
+              .formatted(allocation.node(), macvlan.pool(), allocation.network()));
     }
   }
 

@@ -127,7 +127,17 @@ final class SwarmRules {
     if (member.isEmpty()
         || !member.get().hostname().equals(name)
         || member.get().version() != version) {
-      violations.add(PlanInvariant.ID_MISMATCH, step, "the swarm reports this member as " + member);
+      String actual =
+          member
+              .map(
+                  node ->
+                      "reports it as %s at version %d".formatted(node.hostname(), node.version()))
+              .orElse("has no node with this ID");
+      violations.add(
+          PlanInvariant.ID_MISMATCH,
+          step,
+          "the step expects swarm node %s to be %s at version %d, but the swarm %s"
+              .formatted(id, name, version, actual));
     }
     return member;
   }

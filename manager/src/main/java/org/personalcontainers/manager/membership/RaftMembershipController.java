@@ -119,7 +119,9 @@ public final class RaftMembershipController implements AutoCloseable {
     try {
       runPass();
     } catch (RuntimeException e) {
-      services.log().accept("Raft membership pass failed: " + e);
+      services
+          .log()
+          .accept("cannot check or update which managers are Raft members, will retry: " + e);
     }
     schedule.onPassEnded(!before.equals(services.store().members()));
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -78,7 +79,10 @@ public final class JGroupsPeerGroup implements PeerGroup {
           .addAddressGenerator(() -> address(self))
           .setDiscardOwnMessages(true);
     } catch (Exception e) {
-      throw new IOException("cannot set up the manager peer group on port " + own.port(), e);
+      throw new IOException(
+          "cannot set up communication with the other managers on port %d: %s"
+              .formatted(own.port(), Objects.requireNonNullElse(e.getMessage(), e.toString())),
+          e);
     }
   }
 
