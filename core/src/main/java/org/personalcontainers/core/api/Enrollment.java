@@ -1,6 +1,5 @@
 package org.personalcontainers.core.api;
 
-
 /** The requests and responses for enrolling a remote pcctl user or a metrics client. */
 public final class Enrollment {
   private Enrollment() {}

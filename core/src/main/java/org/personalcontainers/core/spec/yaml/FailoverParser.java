@@ -1,6 +1,5 @@
 package org.personalcontainers.core.spec.yaml;
 
-
 import java.time.Duration;
 import java.util.Optional;
 import org.personalcontainers.core.spec.FailoverSpec;

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.spec.yaml;
 
-
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.LinkedHashSet;

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.spec.yaml;
 
-
 import java.util.Optional;
 import java.util.function.Function;
 import org.personalcontainers.core.spec.InvalidValueException;

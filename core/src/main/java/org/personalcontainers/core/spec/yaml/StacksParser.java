@@ -1,6 +1,5 @@
 package org.personalcontainers.core.spec.yaml;
 
-
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
