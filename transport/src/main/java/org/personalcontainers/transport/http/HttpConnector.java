@@ -55,10 +55,12 @@ record HttpConnector(SocketAddress address, String endpoint, String host, Handsh
   static HttpConnector tls(
       InetSocketAddress address, Supplier<ClusterTls> identity, ExpectedPeer expected) {
     String endpoint = address.getHostString() + ":" + address.getPort();
+    // An IPv6 address needs brackets, and its zone has no meaning on the server.
+    String host = address.getHostString().replaceFirst("%.*", "");
     return new HttpConnector(
         address,
         endpoint,
-        endpoint,
+        (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort(),
         channel -> {
           ClusterTls tls = identity.get();
           SSLSocket socket =
