@@ -1,8 +1,12 @@
 package org.personalcontainers.manager.api;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
@@ -16,8 +20,18 @@ import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Endpoints for the event log. */
-record EventEndpoints(ApiContext context) {
+final class EventEndpoints {
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(3);
+
+  /** A quarter of the server's limit, so that one user cannot block the others. */
+  private static final int MAX_STREAMS_PER_USER = 4;
+
+  private final ApiContext context;
+  private final Map<String, Integer> openStreams = new ConcurrentHashMap<>();
+
+  EventEndpoints(ApiContext context) {
+    this.context = context;
+  }
 
   List<ApiRoute> all() {
     return List.of(
@@ -55,14 +69,34 @@ record EventEndpoints(ApiContext context) {
           "new events cannot be stored while the cluster has no leader",
           "to list this manager's pending events, run: pcctl events");
     }
+    String user = apiRequest.caller().name();
+    if (openStreams.getOrDefault(user, 0) >= MAX_STREAMS_PER_USER) {
+      throw new ApiException(
+          ErrorCode.RATE_LIMITED,
+          "too many open event streams for %s (the limit is %d)"
+              .formatted(user, MAX_STREAMS_PER_USER),
+          "close one and try again");
+    }
     EventStream stream =
         new EventStream(
             context.eventLog(),
             filter(apiRequest),
             () -> !hasLostLeader() && apiRequest.isStillAuthorized(),
             KEEP_ALIVE);
-    return ServerResponse.stream("text/event-stream", out -> stream.write(after, out))
+    return ServerResponse.stream("text/event-stream", out -> write(user, stream, after, out))
         .withHeader("Cache-Control", "no-store");
+  }
+
+  /** A stream is counted only here, because the server may never start to send a response. */
+  private void write(String user, EventStream stream, long after, OutputStream out)
+      throws IOException, InterruptedException {
+    try {
+      if (openStreams.merge(user, 1, Integer::sum) <= MAX_STREAMS_PER_USER) {
+        stream.write(after, out);
+      }
+    } finally {
+      openStreams.computeIfPresent(user, (_, count) -> count == 1 ? null : count - 1);
+    }
   }
 
   private boolean hasLostLeader() {

@@ -23,9 +23,12 @@ import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.api.ApiFixture;
+import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
@@ -34,6 +37,7 @@ class EventApiTest {
   private static final String STREAM = "/v1/events/stream";
 
   private final ApiFixture fixture = ApiFixture.of("nothing-to-do");
+  private final ManagerApi api = fixture.api();
   private final EventLog log = fixture.eventLog();
   private final List<EventRecord> stored = new ArrayList<>();
   private final ByteArrayOutputStream streamed = new ByteArrayOutputStream();
@@ -65,7 +69,7 @@ class EventApiTest {
   }
 
   private ServerResponse send(String method, String path, String query) throws Exception {
-    return fixture.api().handle(request(method, path, query, Map.of()));
+    return api.handle(request(method, path, query, Map.of()));
   }
 
   private FutureTask<Boolean> startStream(ServerResponse response) {
@@ -122,7 +126,7 @@ class EventApiTest {
   @Test
   void streamResumesAfterLastEventIdAndEndsOnShutdown() throws Exception {
     ServerRequest request = request("GET", STREAM, "after=0", Map.of("last-event-id", "2"));
-    FutureTask<Boolean> stream = startStream(fixture.api().handle(request));
+    FutureTask<Boolean> stream = startStream(api.handle(request));
     eventually("the past event is sent", () -> streamedIds().equals(List.of("id: 3")));
     store(EventType.SPEC_CHANGED, EventSubject.CLUSTER);
     eventually("the new event is sent", () -> streamedIds().equals(List.of("id: 3", "id: 4")));
@@ -145,5 +149,25 @@ class EventApiTest {
     assertEquals(503, leaderless.api().handle(request("GET", STREAM, "", Map.of())).status());
     ServerResponse list = leaderless.api().handle(request("GET", "/v1/events", "", Map.of()));
     assertFalse(JsonCodec.of(EventList.class).read(list.body()).pending().isEmpty());
+  }
+
+  @Test
+  void limitsOpenStreamsPerUser() throws Exception {
+    ServerResponse concurrent = send("GET", STREAM, "after=2");
+    List<FutureTask<Boolean>> streams = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      streams.add(startStream(send("GET", STREAM, "after=2")));
+      eventually("the stream is open", () -> streamedIds().size() == streams.size());
+    }
+    assertEquals(429, send("GET", STREAM, "").status());
+    assertTrue(startStream(concurrent).get(10, TimeUnit.SECONDS));
+    Caller ben = new Caller("ben", UserRole.VIEWER, "local");
+    assertEquals(200, api.handleAs(request("GET", STREAM, "", Map.of()), ben).status());
+
+    log.shutDown();
+    for (FutureTask<Boolean> stream : streams) {
+      assertTrue(stream.get(10, TimeUnit.SECONDS));
+    }
+    assertEquals(200, send("GET", STREAM, "").status());
   }
 }
