@@ -51,12 +51,12 @@ public final class RevocationList {
     return write(all, of(all).with(prefixOf(revoked)));
   }
 
-  /** Revokes several keys. */
-  public static DocumentWrite with(
+  /** Adds the keys as the oldest entries, so that they never displace the key of a node. */
+  public static DocumentWrite withMetricsKeys(
       SortedMap<DocumentName, StoredDocument> all, List<KeyFingerprint> revoked) {
     return write(
         all,
-        of(all).with(new RevokedKeys(revoked.stream().map(KeyFingerprint::shortened).toList())));
+        new RevokedKeys(revoked.stream().map(KeyFingerprint::shortened).toList()).with(of(all)));
   }
 
   /** Revokes one key and reinstates its replacement, which may have been revoked earlier. */

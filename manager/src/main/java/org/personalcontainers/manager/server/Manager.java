@@ -164,6 +164,7 @@ public final class Manager implements AutoCloseable {
         paths.apiAddress(),
         self::tls,
         ServerLimits.forDaemon(),
+        api.authenticator()::isMember,
         RevocationFilter.withRateLimit(
             new RateLimitFilter(System::nanoTime, Thread::sleep),
             api.authenticator()::isTrusted,

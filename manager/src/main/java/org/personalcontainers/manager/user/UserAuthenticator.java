@@ -11,7 +11,6 @@ import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.RemotePeer;
 
@@ -82,9 +81,22 @@ public record UserAuthenticator(UserRepository users) {
 
   /** Returns whether the client is a node or a current user. Others are rate-limited. */
   public boolean isTrusted(ServerRequest request) {
-    return (request.peer() instanceof RemotePeer.Certified peer
-            && (peer.role() == CertificateRole.MANAGER || peer.role() == CertificateRole.AGENT))
-        || canReadMetrics(request);
+    return request.peer().isNodeOrLocalUser() || canReadMetrics(request);
+  }
+
+  /** Returns whether the peer is a node, is local, or has a key that is stored for a user. */
+  public boolean isMember(RemotePeer peer) {
+    return peer.isNodeOrLocalUser()
+        || (peer instanceof RemotePeer.Certified certified && hasStoredKey(certified));
+  }
+
+  private boolean hasStoredKey(RemotePeer.Certified peer) {
+    return switch (peer.role()) {
+      case USER -> findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.API).isPresent();
+      case METRICS ->
+          findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.METRICS).isPresent();
+      case AGENT, MANAGER -> false;
+    };
   }
 
   private boolean hasValidToken(ServerRequest request) {
@@ -95,12 +107,7 @@ public record UserAuthenticator(UserRepository users) {
   public boolean canReadMetrics(ServerRequest request) {
     return switch (request.peer()) {
       case RemotePeer.LocalUser _ -> true;
-      case RemotePeer.Certified(CertificateRole role, String name, KeyFingerprint key) ->
-          switch (role) {
-            case USER -> findByKey(name, key, Enrollment.Purpose.API).isPresent();
-            case METRICS -> findByKey(name, key, Enrollment.Purpose.METRICS).isPresent();
-            case AGENT, MANAGER -> false;
-          };
+      case RemotePeer.Certified peer -> hasStoredKey(peer);
       case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> hasValidToken(request);
     };
   }

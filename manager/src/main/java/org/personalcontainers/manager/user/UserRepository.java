@@ -140,7 +140,7 @@ public final class UserRepository {
             .map(UserRecord.Key::fingerprint)
             .toList();
     if (!metricsKeys.isEmpty()) {
-      writes.add(RevocationList.with(documents.get(), metricsKeys));
+      writes.add(RevocationList.withMetricsKeys(documents.get(), metricsKeys));
     }
     if (!commit(writes)) {
       throw changedConcurrently(name);

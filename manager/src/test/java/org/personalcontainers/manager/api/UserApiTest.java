@@ -234,6 +234,8 @@ class UserApiTest {
     Client metrics = users.enroll(users.ok(ROOT, enrollment("anna", Enrollment.Purpose.METRICS)));
     List<Client> clients = List.of(anna, metrics, Client.of(users.token(anna)));
     UserAuthenticator authenticator = users.api().authenticator();
+    assertTrue(authenticator.isMember(anna.peer()));
+    assertTrue(authenticator.isMember(metrics.peer()));
     for (Client client : clients) {
       assertTrue(authenticator.canReadMetrics(client.request(WHOAMI)), client.toString());
       assertTrue(authenticator.isTrusted(client.request(WHOAMI)), client.toString());
@@ -244,9 +246,22 @@ class UserApiTest {
     for (Client client : clients) {
       assertFalse(authenticator.canReadMetrics(client.request(WHOAMI)), client.toString());
       assertFalse(authenticator.isTrusted(client.request(WHOAMI)), client.toString());
+      assertFalse(authenticator.isMember(client.peer()), client.toString());
     }
     KeyFingerprint key = ((RemotePeer.Certified) metrics.peer()).fingerprint();
     assertEquals(List.of(key.shortened()), RevocationList.of(cluster.documents()).keys());
+  }
+
+  @Test
+  void metricsKeyDoesNotDisplaceRevokedNodeKey() throws InterruptedException {
+    for (int i = 0; i < 64; i++) {
+      cluster.write(List.of(RevocationList.with(cluster.documents(), "%016x".formatted(i))));
+    }
+    List<String> nodeKeys = RevocationList.of(cluster.documents()).keys();
+    users.add("anna", UserRole.VIEWER);
+    users.enroll(users.ok(ROOT, enrollment("anna", Enrollment.Purpose.METRICS)));
+    users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    assertEquals(nodeKeys, RevocationList.of(cluster.documents()).keys());
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -32,6 +33,7 @@ import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.identity.ClusterTls;
+import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * An HTTP/1.1 listener on Jetty, with virtual threads and bounded resource use. It identifies the
@@ -66,12 +68,13 @@ public final class BoundedHttpServer implements AutoCloseable {
       Optional<UnixSocketFile> file,
       ServerLimits limits,
       Optional<TlsConnectionFactory> tls,
+      Predicate<RemotePeer> isMember,
       RequestHandler handler) {
     this.channel = channel;
     this.file = file;
     this.limits = limits;
     this.secure = tls.isPresent();
-    this.connections = new OpenConnections(limits);
+    this.connections = new OpenConnections(limits, isMember);
     this.jetty =
         new Server(
             new VirtualThreadPool(0),
@@ -80,7 +83,7 @@ public final class BoundedHttpServer implements AutoCloseable {
     this.connector = new ChannelConnector(jetty, http(limits));
     tls.ifPresent(connector::addFirstConnectionFactory);
     jetty.addConnector(connector);
-    jetty.setHandler(new JettyHandler(limits, handler));
+    jetty.setHandler(new JettyHandler(limits, isMember, handler));
     jetty.setErrorHandler(JettyHandler::handleError);
     this.acceptor = Thread.ofVirtual().name("http-acceptor").unstarted(this::accept);
   }
@@ -155,7 +158,13 @@ public final class BoundedHttpServer implements AutoCloseable {
     try {
       UnixSocketFile file = UnixSocketFile.bind(channel, socket, permissions, BACKLOG);
       return start(
-          new BoundedHttpServer(channel, Optional.of(file), limits, Optional.empty(), handler));
+          new BoundedHttpServer(
+              channel,
+              Optional.of(file),
+              limits,
+              Optional.empty(),
+              RemotePeer::isNodeOrLocalUser,
+              handler));
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -163,7 +172,8 @@ public final class BoundedHttpServer implements AutoCloseable {
   }
 
   /**
-   * Listens with TLS 1.3. Client certificates are requested but not required.
+   * Listens with TLS 1.3. Client certificates are requested but not required. Only nodes count as
+   * members in the limits.
    *
    * @param tls called for each connection, so that the server's identity can change
    */
@@ -173,14 +183,36 @@ public final class BoundedHttpServer implements AutoCloseable {
       ServerLimits limits,
       RequestHandler handler)
       throws IOException {
+    return tls(address, tls, limits, RemotePeer::isNodeOrLocalUser, handler);
+  }
+
+  /**
+   * Listens with TLS 1.3.
+   *
+   * @param isMember selects the peers that use the members' body limits and are never evicted; it
+   *     must not block
+   */
+  public static BoundedHttpServer tls(
+      InetSocketAddress address,
+      Supplier<ClusterTls> tls,
+      ServerLimits limits,
+      Predicate<RemotePeer> isMember,
+      RequestHandler handler)
+      throws IOException {
     return tls(
-        address, tls, limits, new HandshakeRateLimiter(System::nanoTime, Thread::sleep), handler);
+        address,
+        tls,
+        limits,
+        isMember,
+        new HandshakeRateLimiter(System::nanoTime, Thread::sleep),
+        handler);
   }
 
   static BoundedHttpServer tls(
       InetSocketAddress address,
       Supplier<ClusterTls> tls,
       ServerLimits limits,
+      Predicate<RemotePeer> isMember,
       HandshakeRateLimiter handshakes,
       RequestHandler handler)
       throws IOException {
@@ -189,7 +221,8 @@ public final class BoundedHttpServer implements AutoCloseable {
       channel.bind(address, BACKLOG);
       Optional<TlsConnectionFactory> factory =
           Optional.of(new TlsConnectionFactory(tls, handshakes));
-      return start(new BoundedHttpServer(channel, Optional.empty(), limits, factory, handler));
+      return start(
+          new BoundedHttpServer(channel, Optional.empty(), limits, factory, isMember, handler));
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -203,7 +236,13 @@ public final class BoundedHttpServer implements AutoCloseable {
     try {
       channel.bind(address, BACKLOG);
       return start(
-          new BoundedHttpServer(channel, Optional.empty(), limits, Optional.empty(), handler));
+          new BoundedHttpServer(
+              channel,
+              Optional.empty(),
+              limits,
+              Optional.empty(),
+              RemotePeer::isNodeOrLocalUser,
+              handler));
     } catch (IOException e) {
       channel.close();
       throw e;

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -28,6 +29,7 @@ import org.eclipse.jetty.util.UrlEncoded;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.ServerConnection.Phase;
+import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Passes Jetty's requests to a {@link RequestHandler}, within the limits for bodies and streams.
@@ -39,6 +41,7 @@ final class JettyHandler extends Handler.Abstract {
   private static final List<String> METHODS = List.of("GET", "POST", "PUT", "DELETE");
 
   private final ServerLimits limits;
+  private final Predicate<RemotePeer> isMember;
   private final RequestHandler handler;
   private final Semaphore streams;
 
@@ -47,7 +50,8 @@ final class JettyHandler extends Handler.Abstract {
 
   private final Semaphore unauthenticatedBodyBytes;
 
-  JettyHandler(ServerLimits limits, RequestHandler handler) {
+  JettyHandler(ServerLimits limits, Predicate<RemotePeer> isMember, RequestHandler handler) {
+    this.isMember = isMember;
     this.limits = limits;
     this.handler = handler;
     this.streams = new Semaphore(limits.streams());
@@ -92,7 +96,7 @@ final class JettyHandler extends Handler.Abstract {
           "unsupported method; supported methods are " + String.join(", ", METHODS));
     }
     RequestTarget target = target(request.getHttpURI());
-    boolean member = connection.peer().isAuthenticated();
+    boolean member = isMember.test(connection.peer());
     int length = length(request, member ? limits.bodyBytes() : limits.unauthenticatedBodyBytes());
     Semaphore budget = member ? memberBodyBytes : unauthenticatedBodyBytes;
     if (!budget.tryAcquire(length)) {

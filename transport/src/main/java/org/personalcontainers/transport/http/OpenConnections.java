@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.personalcontainers.transport.acceptor.RefusalLog;
+import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Limits the connections of a server, in total and per address. Jetty's own limit stops accepting,
@@ -16,10 +18,12 @@ import org.personalcontainers.transport.acceptor.RefusalLog;
  */
 final class OpenConnections {
   private final ServerLimits limits;
+  private final Predicate<RemotePeer> isMember;
   private final List<ServerConnection> open = new CopyOnWriteArrayList<>();
 
-  OpenConnections(ServerLimits limits) {
+  OpenConnections(ServerLimits limits, Predicate<RemotePeer> isMember) {
     this.limits = limits;
+    this.isMember = isMember;
   }
 
   /** Returns false if a limit is reached. Only the accepting thread calls this. */
@@ -48,7 +52,7 @@ final class OpenConnections {
   private Optional<ServerConnection> selectForEviction(Optional<InetAddress> newOrigin) {
     Map<Optional<InetAddress>, List<ServerConnection>> unauthenticated =
         open.stream()
-            .filter(connection -> !connection.peer().isAuthenticated())
+            .filter(connection -> !isMember.test(connection.peer()))
             .collect(
                 Collectors.groupingBy(
                     ServerConnection::origin, LinkedHashMap::new, Collectors.toList()));

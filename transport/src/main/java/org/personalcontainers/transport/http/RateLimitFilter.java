@@ -45,9 +45,9 @@ public final class RateLimitFilter {
     this.global = new TokenBucket(GLOBAL, nanos.getAsLong());
   }
 
-  /** Applies the rate limit to a handler. */
+  /** Applies the rate limit to all peers except nodes and local users. */
   public RequestHandler wrap(RequestHandler handler) {
-    return wrap(handler, request -> request.peer().isAuthenticated());
+    return wrap(handler, request -> request.peer().isNodeOrLocalUser());
   }
 
   /** Applies the rate limit to the requests that are not exempt. */

@@ -9,10 +9,9 @@ import java.time.Duration;
  * @param connectionsPerAddress the limit per network address; it does not apply to Unix sockets
  * @param headBytes the size of the request line and headers
  * @param bodyBytes the size of one body
- * @param unauthenticatedBodyBytes the size of one body from a peer that is neither certified nor
- *     local
- * @param totalBodyBytes the total size of all bodies in progress from authenticated peers; other
- *     peers share an additional quarter of it
+ * @param unauthenticatedBodyBytes the size of one body from a peer that is not a member
+ * @param totalBodyBytes the total size of all bodies in progress from members; other peers share an
+ *     additional quarter of it
  * @param handshake the time from connecting to identifying the peer
  * @param idle the time between requests
  * @param request the time from the first to the last byte of a request

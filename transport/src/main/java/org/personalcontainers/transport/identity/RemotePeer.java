@@ -27,9 +27,11 @@ public sealed interface RemotePeer {
   /** A peer that presented no certificate. */
   record Anonymous() implements RemotePeer {}
 
-  /** Returns whether the peer has a cluster certificate or uses a Unix socket. */
-  default boolean isAuthenticated() {
-    return this instanceof Certified || this instanceof LocalUser;
+  /** Excludes user and metrics certificates, which remain valid after their user is removed. */
+  default boolean isNodeOrLocalUser() {
+    return this instanceof LocalUser
+        || (this instanceof Certified peer
+            && (peer.role() == CertificateRole.MANAGER || peer.role() == CertificateRole.AGENT));
   }
 
   /** Describes the peer for use in messages. */

@@ -27,6 +27,7 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
+import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TestCluster;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
@@ -132,7 +133,12 @@ class TlsServerAbuseTest {
     int max = RateLimitFilter.PER_ADDRESS.burst();
     try (BoundedHttpServer server =
         BoundedHttpServer.tls(
-            ANY, tls, ServerLimits.forDaemon(), handshakes, _ -> ServerResponse.noContent())) {
+            ANY,
+            tls,
+            ServerLimits.forDaemon(),
+            RemotePeer::isNodeOrLocalUser,
+            handshakes,
+            _ -> ServerResponse.noContent())) {
       for (int i = 1; i <= max; i++) {
         int expected = i;
         startHandshake(server, ANY.getAddress());
@@ -162,6 +168,7 @@ class TlsServerAbuseTest {
                 ANY,
                 () -> agent,
                 ServerLimits.forDaemon(),
+                RemotePeer::isNodeOrLocalUser,
                 handshakes,
                 _ -> ServerResponse.noContent());
         Socket client = plain(server)) {
@@ -291,6 +298,44 @@ class TlsServerAbuseTest {
       assertEquals(413, client.call("POST", "/", new byte[1025], LONG).status());
       assertEquals(413, client.call("POST", "/", new byte[300 * 1024], LONG).status());
       assertStillServesMembers(server);
+    }
+  }
+
+  @Test
+  void userCertificateGetsNoMemberLimitsByDefault() throws IOException {
+    ClusterTls user = cluster.tls(CertificateRole.USER, "anna");
+    List<Socket> clients = new ArrayList<>();
+    try (BoundedHttpServer server = server(LONG, LONG)) {
+      for (int i = 0; i < 12; i++) {
+        Socket client = handshake(server, user, InetAddress.ofLiteral("127.0.0." + (7 + i % 2)));
+        clients.add(client);
+        // The response shows that the server has identified the peer.
+        client.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+        assertEquals('H', client.getInputStream().read());
+      }
+      assertStillServesMembers(server);
+      for (Socket socket : clients) {
+        socket.close();
+      }
+      assertEquals(413, post(server, user, 1025));
+    }
+  }
+
+  @Test
+  void asksPredicateWhetherPeerIsMember() throws IOException {
+    ServerLimits limits = ServerLimits.forDaemon();
+    ClusterTls user = cluster.tls(CertificateRole.USER, "anna");
+    try (BoundedHttpServer server =
+        BoundedHttpServer.tls(
+            ANY, () -> agent, limits, _ -> true, _ -> ServerResponse.noContent())) {
+      assertEquals(204, post(server, user, limits.unauthenticatedBodyBytes() + 1));
+    }
+  }
+
+  private static int post(BoundedHttpServer server, ClusterTls tls, int bytes) throws IOException {
+    try (BoundedHttpClient client =
+        BoundedHttpClient.tls(server.address(), () -> tls, new ExpectedPeer.AnyKey())) {
+      return client.call("POST", "/", new byte[bytes], LONG).status();
     }
   }
 
