@@ -31,7 +31,7 @@ record CertificateWriter(DocumentStore store, ClusterStateUpdater stateUpdater) 
             });
     switch (result) {
       case CommitResult.Committed done -> {}
-      case CommitResult.Rejected(String reason) ->
+      case CommitResult.Rejected(String reason, _) ->
           throw new CertificatePassAbortedException(reason);
       case CommitResult.Unknown(String reason) -> throw new CertificatePassAbortedException(reason);
     }

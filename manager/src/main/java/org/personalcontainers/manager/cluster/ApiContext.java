@@ -198,7 +198,7 @@ public record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog ev
     RejectionCapturingChange validated = new RejectionCapturingChange(change);
     switch (cluster.change(validated)) {
       case CommitResult.Committed done -> {}
-      case CommitResult.Rejected(String reason) -> throw validated.toException(reason);
+      case CommitResult.Rejected rejected -> throw validated.toException(rejected);
       case CommitResult.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
     }
   }

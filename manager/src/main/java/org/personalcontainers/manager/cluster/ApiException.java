@@ -7,6 +7,7 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UnknownOutcomeHint;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** A failed request, with the HTTP status and the error body of the response. */
@@ -96,6 +97,14 @@ public final class ApiException extends RuntimeException {
   /** No leader is ready. The client can retry, because nothing was changed. */
   public static ApiException noLeader(String message, String remedy) {
     return new ApiException(ErrorCode.NO_LEADER, message, remedy);
+  }
+
+  /** A valid change was not committed. Clients retry it only if the cause is temporary. */
+  public static ApiException notCommitted(CommitResult.Rejected rejected) {
+    return rejected
+        .remedy()
+        .map(remedy -> conflict(rejected.reason(), remedy))
+        .orElseGet(() -> noLeader(rejected.reason(), "try again"));
   }
 
   /** The request may or may not have been applied. */

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.cluster;
 
 import java.util.Optional;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 
 /** Wraps a change and captures the API error with which it was rejected at commit time. */
@@ -33,8 +34,8 @@ final class RejectionCapturingChange implements StateChangeRequest {
     return change.readsStore();
   }
 
-  /** Returns the captured error. If there is none, the rejection was transient. */
-  ApiException toException(String reason) {
-    return error.orElseGet(() -> ApiException.noLeader(reason, "try again"));
+  /** Returns the captured error. If there is none, the change itself was not at fault. */
+  ApiException toException(CommitResult.Rejected rejected) {
+    return error.orElseGet(() -> ApiException.notCommitted(rejected));
   }
 }

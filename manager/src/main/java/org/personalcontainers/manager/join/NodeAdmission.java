@@ -203,7 +203,7 @@ public final class NodeAdmission {
     return switch (result) {
       case CommitResult.Committed _ ->
           admitted(state, AdmissionRecord.of(store.documents(), candidate.name()).orElseThrow());
-      case CommitResult.Rejected(String reason) -> {
+      case CommitResult.Rejected(String reason, _) -> {
         pending.put(candidate, nodeKey, NodeList.Cause.REJECTED, reason);
         yield reject(state, reason);
       }
@@ -325,8 +325,8 @@ public final class NodeAdmission {
         }
         yield new Result.Done();
       }
-      case CommitResult.Rejected(String reason) ->
-          new Result.Rejected(reason, "fix the problem and try again");
+      case CommitResult.Rejected(String reason, Optional<String> remedy) ->
+          new Result.Rejected(reason, remedy.orElse("fix the problem and try again"));
       case CommitResult.Unknown(String reason) ->
           new Result.Rejected(reason, "to check whether the node was admitted, run: pcctl node ls");
     };

@@ -109,7 +109,7 @@ final class LeaderLease {
           callback.run();
         }
       }
-      case CommitResult.Rejected(String reason) ->
+      case CommitResult.Rejected(String reason, _) ->
           onLost.accept("cannot save the cluster state: " + reason);
       case CommitResult.Unknown(String reason) ->
           onLost.accept("the cluster state may or may not have been saved: " + reason);

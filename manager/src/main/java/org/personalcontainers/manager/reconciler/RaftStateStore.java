@@ -118,10 +118,13 @@ public final class RaftStateStore implements StateStore {
       Consumer<CommitResult> onFailure) {
     switch (result) {
       case StoreResult.Committed committed -> onCommitted.accept(committed);
-      case StoreResult.Conflict _,
-          StoreResult.NotLeader _,
-          StoreResult.TooLarge _,
-          StoreResult.Incompatible _ ->
+      case StoreResult.TooLarge(String reason) ->
+          onFailure.accept(
+              new CommitResult.Rejected(
+                  reason, Optional.of("remove unused stacks or secrets to free space")));
+      case StoreResult.Incompatible(String reason) ->
+          onFailure.accept(new CommitResult.Rejected(reason, Optional.of("try again afterwards")));
+      case StoreResult.Conflict _, StoreResult.NotLeader _ ->
           onFailure.accept(new CommitResult.Rejected(result.describe()));
       case StoreResult.Unknown(String reason) -> onFailure.accept(new CommitResult.Unknown(reason));
     }

@@ -71,15 +71,15 @@ public record SpecUpdater(ApiContext context) {
   private void commit(ApplySpecChange change) throws InterruptedException {
     switch (context.cluster().change(change)) {
       case CommitResult.Committed done -> {}
-      case CommitResult.Rejected(String reason) -> throw rejection(change, reason);
+      case CommitResult.Rejected rejected -> throw rejection(change, rejected);
       case CommitResult.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
     }
   }
 
-  private ApiException rejection(ApplySpecChange change, String reason) {
+  private ApiException rejection(ApplySpecChange change, CommitResult.Rejected rejected) {
     ClusterState current = context.state();
     return current.ledger().revision() == change.revision()
-        ? ApiException.noLeader(reason, "try again")
+        ? ApiException.notCommitted(rejected)
         : change.outdated(current);
   }
 

@@ -3,8 +3,10 @@ package org.personalcontainers.manager.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -39,5 +41,16 @@ class UnknownOutcomeTest {
         .cluster()
         .forceChangeResult(new CommitResult.Rejected("this manager is no longer the leader"));
     assertEquals("try again", remedy(fixture.setSecret("token", "one")));
+  }
+
+  @Test
+  void reportsFullStoreAsConflict() throws InterruptedException {
+    fixture
+        .cluster()
+        .forceChangeResult(
+            new CommitResult.Rejected("the store is full", Optional.of("free space")));
+    assertEquals(
+        ApiError.of(ErrorCode.CONFLICT, "the store is full", "free space"),
+        JsonCodec.of(ApiError.class).read(fixture.setSecret("token", "one").body()));
   }
 }

@@ -118,4 +118,15 @@ final class RaftStateStoreTest {
     assertInstanceOf(CommitResult.Rejected.class, results.getLast());
     assertEquals(Optional.empty(), stateStore.state());
   }
+
+  @Test
+  void reportsRemedyForWriteThatIsTooLarge() {
+    bootstrap();
+    DocumentContent content = DocumentContent.of("x".repeat(2 << 20));
+    DocumentWrite write = new DocumentWrite.Put(HISTORY, DocumentWrite.ABSENT, content);
+    stateStore.commit(1, state, List.of(write), results::add);
+    assertEquals(
+        Optional.of("remove unused stacks or secrets to free space"),
+        assertInstanceOf(CommitResult.Rejected.class, results.getLast()).remedy());
+  }
 }
