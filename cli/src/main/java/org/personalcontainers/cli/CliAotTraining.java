@@ -130,7 +130,8 @@ final class CliAotTraining {
   private record IsolatedEnvironment(String runDirectory) implements CliEnvironment {
     @Override
     public Optional<String> variable(String name) {
-      return name.startsWith("PCCTL_CONTEXT") ? Optional.empty() : Optional.of(runDirectory);
+      boolean selectsCluster = name.matches("PCCTL_(CONTEXT.*|TOKEN|URL|CA)");
+      return selectsCluster ? Optional.empty() : Optional.of(runDirectory);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class VersionCommandTest {
     assertTrue(script.contains("complete -F"), script);
     assertTrue(
         script.contains(
-            "cluster node network volume stack app secret cert context events completion version"),
+            "cluster node network volume stack app secret cert user token context events"),
         script);
     assertTrue(script.contains("'--output'"), script);
   }

@@ -90,8 +90,9 @@ final class AotTrainingPeerGroup implements AutoCloseable {
     ServerRequest request =
         new ServerRequest(
             "GET", "/v1/cluster", new TreeMap<>(), new byte[0], new RemotePeer.Anonymous());
-    ServerResponse response = two.forward(ONE, request, Caller.manager("aot-training", "local"));
-    if (!new String(response.body(), StandardCharsets.UTF_8).equals("aot-training")) {
+    Caller caller = Caller.manager(TWO.value(), "local");
+    ServerResponse response = two.forward(ONE, request, caller);
+    if (!new String(response.body(), StandardCharsets.UTF_8).equals(caller.name())) {
       throw new IOException("the other manager returned status " + response.status());
     }
   }

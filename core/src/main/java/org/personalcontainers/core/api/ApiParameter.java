@@ -43,9 +43,18 @@ public record ApiParameter<T>(String name, Class<T> type, String description, St
 
   /** Returns the text of a value. An enum constant is in kebab case, as in JSON. */
   String format(T value) {
-    return value instanceof Enum<?> constant
-        ? constant.name().toLowerCase(Locale.ROOT).replace('_', '-')
-        : String.valueOf(value);
+    if (value instanceof Enum<?> constant) {
+      return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+    if (!type.isRecord()) {
+      return String.valueOf(value);
+    }
+    try {
+      // A record's toString is meant for people and can be abbreviated.
+      return (String) type.getRecordComponents()[0].getAccessor().invoke(value);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("unsupported type of parameter " + name, e);
+    }
   }
 
   private static void require(boolean valid, String message) {

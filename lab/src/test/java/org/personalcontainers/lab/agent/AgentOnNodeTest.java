@@ -229,7 +229,7 @@ class AgentOnNodeTest {
     assertFalse(
         node.run(
                 "setpriv",
-                "--reuid=nobody",
+                "--reuid=65534",
                 "--regid=nogroup",
                 "--clear-groups",
                 "curl",

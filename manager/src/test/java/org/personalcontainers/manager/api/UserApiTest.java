@@ -159,7 +159,7 @@ class UserApiTest {
   @Test
   void limitsPasswordAttemptsPerMinute() throws InterruptedException {
     users.ok(users.add("anna", UserRole.VIEWER), passwordChange("anna", Optional.empty()));
-    String unknown = UserApiFixture.text(users.send(ANONYMOUS, login("nobody", PASSWORD)));
+    String unknown = UserApiFixture.text(users.send(ANONYMOUS, login("unknown", PASSWORD)));
     for (int i = 1; i < 10; i++) {
       assertEquals(unknown, UserApiFixture.text(users.send(ANONYMOUS, login("anna", ""))));
     }
