@@ -31,7 +31,10 @@ class HostSecurityOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String AGENT = "personal-containers-agent";
   private static final String ATTACK = "python3 /usr/local/attacks.py ";
-  private static final String AS_USER = "setpriv --reuid=65534 --regid=nogroup --clear-groups ";
+
+  /** Ends with env, because setpriv still has root's capabilities when it opens the program. */
+  private static final String AS_USER = "setpriv --reuid=65534 --regid=nogroup --clear-groups env ";
+
   private static final String AS_VOLUME_USER = AS_USER.replace("nogroup", "docker");
   private static final String IN_CONTAINER = "docker exec attacker ";
 
