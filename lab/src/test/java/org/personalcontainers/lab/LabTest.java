@@ -47,8 +47,14 @@ class LabTest {
     assertTrue(errors.toString().contains("invalid node name \"busybox:1\""), errors.toString());
   }
 
+  @Test
+  void rejectsIdleBenchWithoutRounds() {
+    assertEquals(2, run("bench", "idle", "--rounds", "0"));
+    assertTrue(errors.toString().contains("must be at least 1"), errors.toString());
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"bootstrap", "apply", "failover", "idle"})
+  @ValueSource(strings = {"bootstrap", "apply", "failover"})
   void rejectsFewerThanFiveRounds(String bench) {
     assertEquals(2, run("bench", bench, "--rounds", "4"));
     assertTrue(errors.toString().contains("must be at least 5"), errors.toString());

@@ -19,8 +19,6 @@ import picocli.CommandLine.Option;
     footer = {"", "Examples:", "  ./pcctl lab bench cli", "  ./pcctl lab bench cli --rounds 51"})
 public final class CliBench implements Callable<Integer> {
   static final int MIN_ROUNDS = 11;
-  private static final double TARGET_MILLISECONDS = 100;
-  private static final double TARGET_RATIO = 6;
 
   @Option(
       names = "--rounds",
@@ -73,12 +71,7 @@ public final class CliBench implements Callable<Integer> {
               oneDecimal(ratios.min()),
               oneDecimal(ratios.max())));
     }
-    out.println(
-        "Targets for pcctl: "
-            + oneDecimal(TARGET_MILLISECONDS)
-            + " ms, ratio "
-            + oneDecimal(TARGET_RATIO)
-            + ".");
+    out.println("Budget for pcctl --help: ratio 6.");
   }
 
   private static String row(String name, String... cells) {

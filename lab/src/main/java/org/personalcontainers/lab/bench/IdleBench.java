@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
       "  ./pcctl lab bench idle --lab mine --minutes 60"
     })
 public final class IdleBench implements Callable<Integer> {
-  private static final int MIN_ROUNDS = 5;
   private static final String MANAGER = "manager";
   private static final Map<String, String> UNITS = units();
 
@@ -51,8 +50,8 @@ public final class IdleBench implements Callable<Integer> {
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Number of rounds, at least 5 (default: ${DEFAULT-VALUE}).")
-  private int rounds = MIN_ROUNDS;
+      description = "Number of rounds (default: ${DEFAULT-VALUE}).")
+  private int rounds = 1;
 
   @Option(
       names = "--lab",
@@ -65,13 +64,9 @@ public final class IdleBench implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (rounds < MIN_ROUNDS) {
+    if (rounds < 1 || minutes < 1 || loadMinutes < 0) {
       throw new LabException.InvalidRequestException(
-          "invalid value " + rounds + " for --rounds: must be at least 5");
-    }
-    if (minutes < 1 || loadMinutes < 0) {
-      throw new LabException.InvalidRequestException(
-          "--minutes must be at least 1, and --load-minutes must be at least 0");
+          "--rounds and --minutes must be at least 1, and --load-minutes must be at least 0");
     }
     BenchCluster.measure(existingLab, IdleBench::log, this::measure);
     return 0;
@@ -91,7 +86,9 @@ public final class IdleBench implements Callable<Integer> {
     if (loadMinutes > 0) {
       log("After " + loadMinutes + " min under load\n" + loaded.table());
     }
-    log("Targets: agent 80 MB RSS, 1 % CPU with children; manager 100 MB, 2 %; both 135 MB PSS.");
+    log(
+        "Budgets: agent 110 MB RSS, 1.5 % CPU with children; manager 140 MB, 2.5 %; both 220 MB"
+            + " PSS.");
   }
 
   private void applyLoad(List<RealNode> nodes) {

@@ -92,7 +92,7 @@ public final class JGroupsPeerGroup implements PeerGroup {
       channel.connect(NAME);
     } catch (Exception e) {
       channel.close();
-      throw new IOException("cannot join the manager peer group: " + e.getMessage(), e);
+      throw new IOException("cannot connect to the other managers: " + e.getMessage(), e);
     }
   }
 
@@ -140,7 +140,7 @@ public final class JGroupsPeerGroup implements PeerGroup {
     try {
       channel.send(message);
     } catch (Exception e) {
-      throw new IOException("cannot send to the manager peer group: " + e.getMessage(), e);
+      throw new IOException("cannot send a message to the other managers: " + e.getMessage(), e);
     }
   }
 
