@@ -3,11 +3,15 @@ package org.personalcontainers.lab.security;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.personalcontainers.agent.join.MembershipStore;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.lab.real.RealNode;
+import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.TlsIdentity;
+import org.personalcontainers.transport.join.JoinAdmission;
 
 /** Clients with different certificates, some of them copied from a node's disk. */
 record ProbeClients(
@@ -32,8 +36,7 @@ record ProbeClients(
     TlsIdentity manager = readIdentity(node, STATE_DIRECTORY + "manager/identity/");
     return new ProbeClients(
         new ProbeClient("a manager of the cluster", manager),
-        new ProbeClient(
-            "an agent of the cluster", readIdentity(node, STATE_DIRECTORY + "identity/")),
+        new ProbeClient("an agent of the cluster", readAgentIdentity(node)),
         new ProbeClient("a user", readIdentity(node, CONTEXT_DIRECTORY)),
         new ProbeClient(
             "a manager certified by a fake CA with the same name", forge(manager, node)),
@@ -42,6 +45,20 @@ record ProbeClients(
 
   private static TlsIdentity readIdentity(RealNode node, String directory) throws IOException {
     return TlsIdentity.fromPem(Files.readString(node.hostPath(directory + "identity.pem")));
+  }
+
+  /** The agent stores its cluster certificate in the membership file, not with its key. */
+  private static TlsIdentity readAgentIdentity(RealNode node) throws IOException {
+    String directory = STATE_DIRECTORY + "identity/";
+    JoinAdmission admission =
+        JsonCodec.stored(MembershipStore.StoredMembership.class)
+            .read(Files.readAllBytes(node.hostPath(directory + "membership.json")))
+            .admission()
+            .orElseThrow();
+    return readIdentity(node, directory)
+        .withCertificate(
+            CertificatePemCodec.decode(admission.certificate()),
+            CertificatePemCodec.decode(admission.ca()));
   }
 
   private static TlsIdentity forge(TlsIdentity manager, RealNode node) {
