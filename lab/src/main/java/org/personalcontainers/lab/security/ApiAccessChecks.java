@@ -56,8 +56,12 @@ record ApiAccessChecks(
     }
     for (ProbeClient client : clients.nonManagers()) {
       for (String path : AGENT_PATHS) {
+        // Agents can call some endpoints of other agents, so an unknown path is a 404 for them.
+        int expected = client.equals(clients.agent()) && path.equals("/nowhere") ? 404 : 403;
         SecurityAssertions.checkEquals(
-            403, client.get(pi1.address(), AGENT_PORT, path), client + " at " + path);
+            expected,
+            client.get(pi1.address(), AGENT_PORT, path),
+            client + " at the agent's " + path);
       }
       for (String path : AGENT_WRITE_PATHS) {
         int status = client.status(pi1.address(), AGENT_PORT, "POST", path, EMPTY_BODY);
