@@ -11,7 +11,6 @@
   <name>Personal Containers</name>
 
   <modules>
-    <module>fuzz</module>
     <module>core</module>
     <module>transport</module>
     <module>storage-gluster</module>
@@ -30,15 +29,20 @@
 
     <atomix.version>0.23.4</atomix.version>
     <archunit.version>1.5.0</archunit.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <jackson.version>2.23.0</jackson.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
+    <jetty.version>12.1.15</jetty.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
+    <testcontainers.version>2.0.5</testcontainers.version>
 
     <!-- check: fail on unformatted Java files; write: format them. -->
     <format>check</format>
@@ -51,6 +55,13 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-bom</artifactId>
+        <version>${jetty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
@@ -58,15 +69,16 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>org.personalcontainers</groupId>
-        <artifactId>core</artifactId>
-        <version>${project.version}</version>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.personalcontainers</groupId>
-        <artifactId>fuzz</artifactId>
+        <artifactId>core</artifactId>
         <version>${project.version}</version>
-        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.personalcontainers</groupId>
@@ -87,6 +99,21 @@
         <groupId>org.personalcontainers</groupId>
         <artifactId>manager</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>at.favre.lib</groupId>
@@ -154,6 +181,16 @@
         <version>1.0.3</version>
       </dependency>
       <dependency>
+        <groupId>com.github.docker-java</groupId>
+        <artifactId>docker-java-core</artifactId>
+        <version>3.7.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>5.4.4</version>
+      </dependency>
+      <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>3.22.0</version>
@@ -193,6 +230,18 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer-junit</artifactId>
+        <version>${jazzer.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.testcontainers</groupId>
+        <artifactId>testcontainers</artifactId>
+        <version>${testcontainers.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>
@@ -256,7 +305,8 @@
             <!-- -Dtest=NAME matches in one module only. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-XX:+UseSerialGC -Xmx1g</argLine>
+            <!-- Jazzer attaches an agent to the test JVM. -->
+            <argLine>-XX:+UseSerialGC -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -438,6 +488,41 @@
       </build>
     </profile>
     <profile>
+      <!-- Writes target/bom.json in each module. See packaging/README.md. -->
+      <id>sbom</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeSystemScope>false</includeSystemScope>
+              <includeTestScope>false</includeTestScope>
+              <skipAttach>true</skipAttach>
+            </configuration>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Adds the smoke suite on real nodes. Requires root. -->
       <id>e2e</id>
       <properties>
@@ -451,6 +536,32 @@
         <tests.excluded>none() &amp; any()</tests.excluded>
         <sim.seeds>10000</sim.seeds>
       </properties>
+    </profile>
+    <profile>
+      <!-- Fuzzes the test method that -Dtest selects. See CONTRIBUTING.md. -->
+      <id>fuzz</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <!-- With a small heap, an input that needs much memory is a finding. -->
+                <argLine>-XX:+UseSerialGC -Xmx256m -XX:+EnableDynamicAgentLoading</argLine>
+                <systemPropertyVariables>
+                  <JAZZER_FUZZ>1</JAZZER_FUZZ>
+                  <jazzer.hooks>true</jazzer.hooks>
+                  <jazzer.instrument>org.personalcontainers.**,com.fasterxml.jackson.**,org.yaml.**</jazzer.instrument>
+                  <!-- Jazzer applies this timeout to each input. JUnit would apply it to the whole run. -->
+                  <junit.jupiter.execution.timeout.default>20s</junit.jupiter.execution.timeout.default>
+                  <junit.jupiter.execution.timeout.mode>disabled</junit.jupiter.execution.timeout.mode>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- Builds the Debian package of a daemon (a module that declares a system user). See packaging/README.md. -->

@@ -39,6 +39,14 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -62,6 +70,11 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -93,6 +106,12 @@
         <configuration>
           <!-- The power cut makes system calls through java.lang.foreign. -->
           <argLine>-XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- Testcontainers would prefer this variable to the lab's engine. -->
+          <excludedEnvironmentVariables>DOCKER_HOST</excludedEnvironmentVariables>
+          <environmentVariables>
+            <!-- The lab has no image for Ryuk. It removes the containers of a crashed test run itself. -->
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+          </environmentVariables>
           <systemPropertyVariables>
             <sim.seeds>${sim.seeds}</sim.seeds>
           </systemPropertyVariables>

@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.transport.disk.FileStorage;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -34,6 +35,7 @@ final class ManagerUnit implements RequestHandler {
   /** The agent's package only recommends the manager's package. */
   private static final ApiError NOT_INSTALLED =
       ApiError.of(
+          ErrorCode.UNAVAILABLE,
           PACKAGE + " is not installed",
           "install it on the same node as personal-containers-agent");
 
@@ -103,7 +105,7 @@ final class ManagerUnit implements RequestHandler {
           Optional.empty();
       case CommandRunner.Exited(int exitCode, String output, String stderr) ->
           Optional.of(toError(subcommand, stderr.strip()));
-      case CommandRunner.Failed(String reason) -> Optional.of(toError(subcommand, reason));
+      case CommandRunner.Failed failed -> Optional.of(toError(subcommand, failed.reason()));
     };
   }
 
@@ -120,6 +122,7 @@ final class ManagerUnit implements RequestHandler {
   /** The message does not say "this node", because it is also shown on other nodes. */
   private static ApiError failed(String subcommand, String cause) {
     return ApiError.of(
+        ErrorCode.UNAVAILABLE,
         "systemd failed to %s %s: %s".formatted(subcommand, PACKAGE, cause),
         "for details, run: journalctl -u " + PACKAGE);
   }

@@ -19,6 +19,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.ClusterInfo;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.TraceEvents;
 import org.personalcontainers.core.json.JsonCodec;
@@ -28,7 +29,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.api.ApiFixture;
-import org.personalcontainers.manager.api.PlanView;
+import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -135,7 +136,7 @@ final class ClusterBootstrapTest {
     CliResult result = run("", "cluster", "bootstrap", "--yes", "--ttl", "30m", "--uses", "2");
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());
     JoinKeyList.CreateRequest expected =
-        new JoinKeyList.CreateRequest(Optional.of(Duration.ofMinutes(30)), Optional.of(2));
+        new JoinKeyList.CreateRequest(Optional.of(30 * 60L), Optional.of(2));
     assertEquals(Optional.of(expected), limits);
   }
 
@@ -286,19 +287,22 @@ final class ClusterBootstrapTest {
 
   private ServerResponse manager(ServerRequest request) throws InterruptedException {
     if (outages-- > 0) {
-      ApiError error = ApiError.of("the manager is starting", "try again");
+      ApiError error = ApiError.of(ErrorCode.UNAVAILABLE, "the manager is starting", "try again");
       return ServerResponse.json(503, JsonCodec.of(ApiError.class).write(error));
     }
     if (request.path().equals("/v1/cluster") && !bootstrapped) {
       ApiError error =
-          ApiError.of("the manager on this node is not part of a cluster", "bootstrap one");
+          ApiError.of(
+              ErrorCode.NO_CLUSTER,
+              "the manager on this node is not part of a cluster",
+              "bootstrap one");
       return ServerResponse.json(421, JsonCodec.of(ApiError.class).write(error));
     }
-    if (!request.path().equals("/v1/bootstrap")) {
+    if (!request.path().startsWith("/v1/bootstrap")) {
       return cluster.api().handle(request);
     }
     String yaml = yaml();
-    if (request.query().containsKey("dry")) {
+    if (request.path().equals("/v1/bootstrap/plan")) {
       return dryRun(yaml);
     }
     BootstrapMessages.Request bootstrapRequest =
@@ -316,7 +320,8 @@ final class ClusterBootstrapTest {
   private ServerResponse dryRun(String yaml) {
     requests.add("POST dry");
     if (dryRunFailures-- > 0) {
-      ApiError error = ApiError.of("no join request from pi3", "power it on");
+      ApiError error =
+          ApiError.of(ErrorCode.UNAVAILABLE, "no join request from pi3", "power it on");
       return ServerResponse.json(503, JsonCodec.of(ApiError.class).write(error));
     }
     return ServerResponse.json(

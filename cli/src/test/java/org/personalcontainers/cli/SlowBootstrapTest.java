@@ -17,6 +17,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.ClusterInfo;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
@@ -26,7 +27,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.api.ApiFixture;
-import org.personalcontainers.manager.api.PlanView;
+import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -105,7 +106,7 @@ final class SlowBootstrapTest {
       return ServerResponse.json(
           JsonCodec.of(SpecRevision.class).write(new SpecRevision(1, "# another\n" + yaml())));
     }
-    return request.query().containsKey("dry") ? dryRun() : bootstrap();
+    return request.path().equals("/v1/bootstrap/plan") ? dryRun() : bootstrap();
   }
 
   private ServerResponse clusterInfo() {
@@ -121,7 +122,9 @@ final class SlowBootstrapTest {
 
   private static ServerResponse error(int status, String message) {
     return ServerResponse.json(
-        status, JsonCodec.of(ApiError.class).write(ApiError.of(message, "try again")));
+        status,
+        JsonCodec.of(ApiError.class)
+            .write(ApiError.of(ErrorCode.ofStatus(status), message, "try again")));
   }
 
   private String yaml() {

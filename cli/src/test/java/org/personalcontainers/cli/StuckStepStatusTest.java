@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.manager.api.FakeClusterAccess;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
 
 /** Tests that the status explains why a cluster makes no progress. */
 final class StuckStepStatusTest {
@@ -17,7 +17,7 @@ final class StuckStepStatusTest {
 
   @Test
   void stuckStepRequiresManualAction() throws Exception {
-    try (CliFixture fixture = CliFixture.of("mount-hangs", directory)) {
+    try (CliFixture fixture = CliFixture.of("mount-dead", directory)) {
       FakeClusterAccess cluster = fixture.apiFixture().cluster();
       cluster.stopExecutingSteps();
       NodeStep mount = (NodeStep) cluster.lastPass().orElseThrow().plan().steps().getFirst();
@@ -34,7 +34,7 @@ final class StuckStepStatusTest {
 
   @Test
   void showsRetriedStepWithReason() throws Exception {
-    try (CliFixture fixture = CliFixture.of("mount-hangs", directory)) {
+    try (CliFixture fixture = CliFixture.of("mount-dead", directory)) {
       FakeClusterAccess cluster = fixture.apiFixture().cluster();
       NodeStep mount = (NodeStep) cluster.lastPass().orElseThrow().plan().steps().getFirst();
       cluster.markDelayed(mount, new StepResult.Retry("no brick is reachable"));

@@ -23,7 +23,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.api.ApiFixture;
-import org.personalcontainers.manager.api.PlanView;
+import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -72,7 +72,7 @@ final class TerminalTest {
     CountDownLatch received = new CountDownLatch(1);
     RequestHandler slow =
         request -> {
-          if (request.method().equals("POST") && !request.query().containsKey("dry")) {
+          if (request.method().equals("POST") && !request.query().containsKey("dry_run")) {
             received.countDown();
             new CountDownLatch(1).await();
           }
@@ -122,7 +122,7 @@ final class TerminalTest {
     BootstrapMessages.Preview preview = new BootstrapMessages.Preview("", plan, List.of());
     RequestHandler manager =
         request ->
-            request.query().containsKey("dry")
+            request.path().equals("/v1/bootstrap/plan")
                 ? ServerResponse.json(JsonCodec.of(BootstrapMessages.Preview.class).write(preview))
                 : ServerResponse.text(
                     request.path().equals("/v1/cluster") ? 421 : 503, "pi2 is unreachable");

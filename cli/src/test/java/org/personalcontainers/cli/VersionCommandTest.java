@@ -27,7 +27,7 @@ final class VersionCommandTest {
         "{\n  \"pcctl\": \"" + VersionCommand.NUMBER + "\",\n  \"java\": \"" + JAVA + "\"\n}\n",
         CliResult.run("version", "--output", "json").out());
     assertEquals(
-        "pcctl: \"" + VersionCommand.NUMBER + "\"\njava: \"" + JAVA + "\"\n",
+        "pcctl: " + VersionCommand.NUMBER + "\njava: " + JAVA + "\n",
         CliResult.run("version", "-o", "yaml").out());
   }
 
@@ -42,7 +42,7 @@ final class VersionCommandTest {
     assertTrue(script.contains("complete -F"), script);
     assertTrue(
         script.contains(
-            "cluster node network volume stack app secret cert context events completion version"),
+            "cluster node network volume stack app secret cert user token context events"),
         script);
     assertTrue(script.contains("'--output'"), script);
   }

@@ -13,12 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.EventLog;
 import org.personalcontainers.manager.encryption.EncryptionKeyHolder;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.peer.PeerConfig;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.peer.jgroups.JGroupsPeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerAddress;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificateRole;
@@ -53,7 +54,7 @@ final class AotTrainingPeerGroup implements AutoCloseable {
             eventLog,
             EncryptionKeyHolder.none(),
             Optional::empty,
-            (request, user) -> ServerResponse.text(200, user),
+            (request, caller) -> ServerResponse.text(200, caller.name()),
             (self, peerConfig, listener) ->
                 JGroupsPeerGroup.join(
                     self,
@@ -62,9 +63,7 @@ final class AotTrainingPeerGroup implements AutoCloseable {
                     peerConfig.tls().context(Set.of(CertificateRole.MANAGER)),
                     listener),
             line -> {});
-    PeerService peers = PeerService.start(node, dependencies, () -> Optional.of(config));
-    eventLog.recordLocal("AOT training run");
-    return peers;
+    return PeerService.start(node, dependencies, () -> Optional.of(config));
   }
 
   private ClusterTls issueIdentity(NodeName node) {
@@ -91,8 +90,9 @@ final class AotTrainingPeerGroup implements AutoCloseable {
     ServerRequest request =
         new ServerRequest(
             "GET", "/v1/cluster", new TreeMap<>(), new byte[0], new RemotePeer.Anonymous());
-    ServerResponse response = two.forward(ONE, request, "aot-training");
-    if (!new String(response.body(), StandardCharsets.UTF_8).equals("aot-training")) {
+    Caller caller = Caller.manager(TWO.value(), "local");
+    ServerResponse response = two.forward(ONE, request, caller);
+    if (!new String(response.body(), StandardCharsets.UTF_8).equals(caller.name())) {
       throw new IOException("the other manager returned status " + response.status());
     }
   }

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmStatus;
@@ -20,7 +20,6 @@ final class StackOperations {
   /** The containers of a removed service hold its networks for a short time. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(10);
 
-  private final DockerApiClient api;
   private final DockerStackDeployCommand runner;
   private final StackConfigsAndSecrets objects;
   private final ImageDigestResolver digestResolver;
@@ -35,7 +34,6 @@ final class StackOperations {
       CommandRunner runner,
       Supplier<Fact<SwarmStatus>> cluster,
       Duration removalTimeout) {
-    this.api = api;
     this.removalTimeout = removalTimeout;
     this.runner = new DockerStackDeployCommand(runner, cluster);
     this.objects = new StackConfigsAndSecrets(api);
@@ -92,7 +90,7 @@ final class StackOperations {
   private void cleanUpFailedDeploy(StackName name) {
     if (objects.list("/services", name) instanceof DockerApiResponse.Ok(JsonNode services)
         && services.isEmpty()) {
-      new StackRemoval(api, objects, name, Duration.ZERO).removeResources();
+      new StackRemoval(objects, name, Duration.ZERO).removeResources();
     }
   }
 
@@ -112,6 +110,6 @@ final class StackOperations {
   }
 
   private StackRemoval removal(StackName name) {
-    return new StackRemoval(api, objects, name, removalTimeout);
+    return new StackRemoval(objects, name, removalTimeout);
   }
 }

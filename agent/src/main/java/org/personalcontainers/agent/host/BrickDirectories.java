@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.VolumeName;
@@ -196,6 +197,8 @@ final class BrickDirectories {
       return new DaemonResult.Rejected(
           brick + " has brick ID " + existingId.get() + ", expected " + location.id());
     }
+    // Users must not reach the volume's files, such as setuid programs, around the mount's options.
+    files.createPrivateDirectory(location.root().value());
     if (existingId.isEmpty()) {
       files.write(marker, location.id() + "\n");
     }

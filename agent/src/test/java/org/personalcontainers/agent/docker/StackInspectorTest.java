@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -35,14 +35,12 @@ class StackInspectorTest extends StackDaemonFixture {
   @Test
   void healthyStacksNeedOneRequest() {
     ServiceStatus expected =
-        new ServiceStatus(
-            "blog:1",
-            Optional.of(new ContentHash(CONTENT)),
-            2,
-            2,
-            Rollout.STEADY,
-            Optional.empty(),
-            41);
+        ServiceStatus.builder("blog:1")
+            .content(Optional.of(new ContentHash(CONTENT)))
+            .desired(2)
+            .running(2)
+            .version(41)
+            .build();
     assertEquals(expected, web(service(2, NO_UPDATE)));
     assertEquals(4, daemon.requests().size());
   }
@@ -121,7 +119,7 @@ class StackInspectorTest extends StackDaemonFixture {
         new DockerEngine(
             directory,
             directory.resolve("docker.sock"),
-            (_, _, _) -> new CommandRunner.Failed("commands are not available in this test"),
+            (_, _, _) -> new CommandRunner.Aborted("commands are not available in this test"),
             busyLock);
     SwarmStatus status = docker.cluster().ifKnown().orElseThrow();
     assertEquals(Optional.empty(), status.stacks().ifKnown());

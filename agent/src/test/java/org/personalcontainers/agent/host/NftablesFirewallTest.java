@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.IpAddress;
 
 class NftablesFirewallTest {
@@ -86,7 +87,11 @@ class NftablesFirewallTest {
   @Test
   void ruleCountMatchesGeneratedRules() {
     String rules = NftablesFirewall.rules(NODES);
-    long written = rules.lines().filter(line -> line.matches(".* (accept|drop)")).count();
+    long written =
+        rules
+            .lines()
+            .filter(line -> line.matches(".* (accept|drop|jump internal|tcp reset)"))
+            .count();
     assertEquals(NftablesFirewall.RULE_COUNT, written);
   }
 
@@ -95,10 +100,8 @@ class NftablesFirewallTest {
   void dropsContainerTrafficToInternalPorts() {
     String rules = NftablesFirewall.rules(NODES);
     String forward = rules.substring(rules.indexOf("hook forward"));
-    for (String nodes : List.of("ip daddr @nodes4", "ip6 daddr @nodes6")) {
-      for (String ports : List.of("tcp dport { 2377, ", "udp dport { 4789, ")) {
-        assertTrue(forward.contains(nodes + " " + ports), rules);
-      }
+    for (String match : List.of("ip daddr @nodes4", "ip6 daddr @nodes6", "oifname != \"br-*\"")) {
+      assertTrue(forward.contains(match + " jump internal"), rules);
     }
   }
 

@@ -8,14 +8,18 @@ import java.util.Optional;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.CertificateList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.core.api.NoBody;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl cert ls}. */
 final class CertListCommand implements ApiGetCommand<CertificateList> {
+  private static final String NO_EMAIL =
+      "no certificates are ordered because ingress.email is not set in cluster.yml; to set it, run:"
+          + " pcctl cluster edit";
   private static final String NONE = "-";
 
   @Override
@@ -41,13 +45,8 @@ final class CertListCommand implements ApiGetCommand<CertificateList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/certificates");
-  }
-
-  @Override
-  public JsonCodec<CertificateList> codec() {
-    return JsonCodec.of(CertificateList.class);
+  public ApiCall<NoBody, CertificateList> request(ParseResult args) {
+    return ApiEndpoints.LIST_CERTIFICATES.call();
   }
 
   @Override
@@ -56,8 +55,8 @@ final class CertListCommand implements ApiGetCommand<CertificateList> {
     rows.add(List.of("NAME", "STATUS", "EXPIRES", "INSTALLED", "NEXT ORDER", "MESSAGE"));
     response.certificates().forEach(certificate -> rows.add(row(certificate)));
     List<TextTable> tables = new ArrayList<>(List.of(new TextTable(rows)));
-    if (!response.note().isEmpty()) {
-      tables.add(new TextTable(List.of(List.of(response.note()))));
+    if (!response.emailConfigured()) {
+      tables.add(new TextTable(List.of(List.of(NO_EMAIL))));
     }
     return tables;
   }

@@ -5,12 +5,21 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliMessageFormatter;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.api.ClusterInfo;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.UnknownOutcomeHint;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
@@ -19,6 +28,7 @@ import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestNotSentException;
 import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.transport.http.StreamedResponse;
 
 /**
  * A client for the API of a manager or agent. It converts error responses into messages for the
@@ -26,21 +36,41 @@ import org.personalcontainers.transport.http.RequestTarget;
  */
 public final class ApiClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
+
+  /** Several keep-alive intervals of the manager. */
+  private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(15);
+
+  private static final int MAX_ERROR_BYTES = 64 * 1024;
   private static final byte[] EMPTY_BODY = new byte[0];
 
-  /** The status that a manager without a cluster returns. */
-  private static final int NO_CLUSTER = 421;
+  /** Covers an election with a split vote, and the new leader's first observations. */
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final RequestTarget CLUSTER = RequestTarget.of("/v1/cluster");
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
   private final ApiTransport transport;
+  private final Consumer<String> warnings;
+  private final Duration retryTimeout;
 
-  ApiClient(ApiTransport transport) {
+  private ApiClient(ApiTransport transport, Consumer<String> warnings, Duration retryTimeout) {
     this.transport = transport;
+    this.warnings = warnings;
+    this.retryTimeout = retryTimeout;
   }
 
+  /** Creates a client that retries through an election, unless PCCTL_NO_RETRY is set. */
+  ApiClient(ApiTransport transport, CliConsole console) {
+    this(
+        transport,
+        console::warnOnce,
+        console.environment().variable("PCCTL_NO_RETRY").isPresent()
+            ? Duration.ZERO
+            : RETRY_TIMEOUT);
+  }
+
+  /** Creates a client that sends each request once. */
   ApiClient(String name, BoundedHttpClient httpClient) {
-    this(new ApiTransport.Direct(name, httpClient));
+    this(new ApiTransport.Direct(name, httpClient), _ -> {}, Duration.ZERO);
   }
 
   /** Returns the name of the server for use in messages. */
@@ -62,8 +92,14 @@ public final class ApiClient implements AutoCloseable {
     return name().startsWith("https:");
   }
 
-  public <T> T get(RequestTarget target, JsonCodec<T> codec) {
-    T response = read(call("GET", target, EMPTY_BODY), codec);
+  /** Calls an endpoint that needs no parameters. */
+  public <R> R send(ApiEndpoint<NoBody, R> endpoint) {
+    return send(endpoint.call());
+  }
+
+  /** Sends a request and returns the decoded response. Throws {@link CliException} on an error. */
+  public <R> R send(ApiCall<?, R> call) {
+    R response = read(requireSuccess(exchange(call)).body(), call.endpoint().responseType());
     if (response instanceof ClusterStatus status) {
       transport.updateManagers(status);
     }
@@ -75,40 +111,44 @@ public final class ApiClient implements AutoCloseable {
    * contexts.
    */
   public ClusterName cluster() {
-    return get(CLUSTER, JsonCodec.of(ClusterInfo.class)).cluster();
+    return send(ApiEndpoints.GET_CLUSTER).cluster();
   }
 
   /** Returns empty if the resource does not exist or there is no cluster. */
-  public <T> Optional<T> find(RequestTarget target, JsonCodec<T> codec) {
-    ClientResponse response = exchange("GET", target, EMPTY_BODY);
-    if (response.status() == 404 || response.status() == NO_CLUSTER) {
+  public <R> Optional<R> find(ApiCall<?, R> call) {
+    ClientResponse response = exchange(call);
+    if (!response.isSuccess()
+        && Set.of(ErrorCode.NOT_FOUND, ErrorCode.NO_CLUSTER)
+            .contains(parseError(response).code())) {
       return Optional.empty();
     }
-    return Optional.of(read(requireSuccess(response), codec));
+    return Optional.of(read(requireSuccess(response).body(), call.endpoint().responseType()));
   }
 
-  public <T> T send(String method, RequestTarget target, JsonCodec<T> codec) {
-    return read(call(method, target, EMPTY_BODY), codec);
+  /** Passes server-sent events to the listener until it returns false or the stream ends. */
+  public <R> void stream(ApiCall<NoBody, R> call, Predicate<R> listener) {
+    String target = new RequestTarget(call.path(), call.query()).toString();
+    try (StreamedResponse response = transport.stream(target, STREAM_TIMEOUT)) {
+      if (response.status() != 200) {
+        throw toException(response.readAll(MAX_ERROR_BYTES, STREAM_TIMEOUT));
+      }
+      Optional<String> line;
+      while ((line = response.readLine(STREAM_TIMEOUT)).isPresent()) {
+        if (line.get().startsWith("data:")) {
+          byte[] data = line.get().substring("data:".length()).getBytes(StandardCharsets.UTF_8);
+          if (!listener.test(read(data, call.endpoint().responseType()))) {
+            return;
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw CliException.unreachable("the connection to the manager failed: " + e.getMessage());
+    }
   }
 
-  public <B, T> T send(
-      String method, RequestTarget target, JsonCodec<B> bodyCodec, B body, JsonCodec<T> codec) {
-    return read(call(method, target, bodyCodec.write(body)), codec);
-  }
-
-  /** Sends a body that is already encoded. */
-  public <T> T send(String method, RequestTarget target, byte[] body, JsonCodec<T> codec) {
-    return read(call(method, target, body), codec);
-  }
-
-  /** Sends a request whose response has no body. */
-  public void send(String method, RequestTarget target) {
-    call(method, target, EMPTY_BODY);
-  }
-
-  private <T> T read(ClientResponse response, JsonCodec<T> codec) {
+  private <R> R read(byte[] body, Class<R> type) {
     try {
-      return codec.read(response.body());
+      return type == NoBody.class ? type.cast(NoBody.INSTANCE) : JsonCodec.large(type).read(body);
     } catch (DecodeException e) {
       throw CliException.failed(
           "cannot parse the response from "
@@ -119,34 +159,63 @@ public final class ApiClient implements AutoCloseable {
     }
   }
 
-  private ClientResponse call(String method, RequestTarget target, byte[] body) {
-    return requireSuccess(exchange(method, target, body));
+  private <Q> ClientResponse exchange(ApiCall<Q, ?> call) {
+    byte[] body =
+        call.body()
+            .map(value -> JsonCodec.of(call.endpoint().requestType()).write(value))
+            .orElse(EMPTY_BODY);
+    RequestTarget target = new RequestTarget(call.path(), call.query());
+    boolean repeatable =
+        call.endpoint().idempotent()
+            || "true".equals(call.query().get(ApiParameters.DRY_RUN.name()));
+    long deadline = System.nanoTime() + retryTimeout.toNanos();
+    while (true) {
+      String method = call.endpoint().method();
+      try {
+        ClientResponse response = transport.call(method, target.toString(), body, TIMEOUT);
+        if (!canRetry(response, repeatable) || System.nanoTime() - deadline >= 0) {
+          return response;
+        }
+      } catch (RequestNotSentException e) {
+        throw CliException.unreachable(
+            name() + " is unreachable: " + e.getMessage() + "\n" + unreachableHint());
+      } catch (IOException e) {
+        if (!repeatable || System.nanoTime() - deadline >= 0) {
+          throw connectionLost(method, target, e);
+        }
+      }
+      warnings.accept(
+          "the leader is unavailable; retrying for up to " + retryTimeout.toSeconds() + "s");
+      UnreachableRetry.pause(RETRY_DELAY);
+    }
+  }
+
+  /** A change that may have been applied is sent again only if that has no further effect. */
+  private boolean canRetry(ClientResponse response, boolean repeatable) {
+    if (response.isSuccess()) {
+      return false;
+    }
+    ErrorCode code = parseError(response).code();
+    return code == ErrorCode.NO_LEADER || (code == ErrorCode.UNKNOWN_OUTCOME && repeatable);
   }
 
   private ClientResponse requireSuccess(ClientResponse response) {
     if (response.isSuccess()) {
       return response;
     }
-    throw toException(response.status(), response);
+    throw toException(response);
   }
 
-  private ClientResponse exchange(String method, RequestTarget target, byte[] body) {
-    try {
-      return transport.call(method, target.toString(), body, TIMEOUT);
-    } catch (RequestNotSentException e) {
-      throw CliException.unreachable(
-          name() + " is unreachable: " + e.getMessage() + "\n" + unreachableHint());
-    } catch (IOException e) {
-      throw CliException.unreachable(
-          "connection to "
-              + name()
-              + " was lost: "
-              + e.getMessage()
-              + (method.equals("GET")
-                  ? "\nTry again."
-                  : "\nThe request may or may not have been applied: "
-                      + new UnknownOutcomeHint(target.path()).remedy()));
-    }
+  private CliException connectionLost(String method, RequestTarget target, IOException cause) {
+    return CliException.unreachable(
+        "connection to "
+            + name()
+            + " was lost: "
+            + cause.getMessage()
+            + (method.equals("GET")
+                ? "\nTry again."
+                : "\nThe request may or may not have been applied: "
+                    + new UnknownOutcomeHint(target.path()).remedy()));
   }
 
   private String unreachableHint() {
@@ -156,7 +225,7 @@ public final class ApiClient implements AutoCloseable {
             + " personal-containers-agent";
   }
 
-  private CliException toException(int status, ClientResponse response) {
+  private CliException toException(ClientResponse response) {
     ApiError error = parseError(response);
     StringJoiner lines = new StringJoiner("\n");
     lines.add(error.message());
@@ -170,14 +239,15 @@ public final class ApiClient implements AutoCloseable {
     if (!error.remedy().isEmpty()) {
       lines.add(error.remedy());
     }
-    return exceptionFor(status, lines.toString())
+    return exceptionFor(error.code(), lines.toString())
         .withProblems(error.problems().stream().map(CliMessageFormatter::splitRemedy).toList());
   }
 
-  private static CliException exceptionFor(int status, String message) {
-    return switch (status) {
-      case 400, 404, 422 -> CliException.invalidInput(message);
-      case NO_CLUSTER, 503 -> CliException.unreachable(message);
+  private static CliException exceptionFor(ErrorCode code, String message) {
+    return switch (code) {
+      case BAD_REQUEST, NOT_FOUND, UNKNOWN_ENDPOINT, UNPROCESSABLE, INVALID_SPEC, INVALID_STACK ->
+          CliException.invalidInput(message);
+      case NO_CLUSTER, UNAVAILABLE, NO_LEADER, UNKNOWN_OUTCOME -> CliException.unreachable(message);
       default -> CliException.failed(message);
     };
   }
@@ -187,7 +257,10 @@ public final class ApiClient implements AutoCloseable {
       return JsonCodec.of(ApiError.class).read(response.body());
     } catch (DecodeException e) {
       String text = new String(response.body(), StandardCharsets.UTF_8).strip();
-      return ApiError.of(name() + " returned " + response.status() + ": " + text, "");
+      return ApiError.of(
+          ErrorCode.ofStatus(response.status()),
+          name() + " returned " + response.status() + ": " + text,
+          "");
     }
   }
 

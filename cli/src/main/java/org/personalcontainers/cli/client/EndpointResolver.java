@@ -11,11 +11,9 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.BootstrapMessages.Membership;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -24,7 +22,8 @@ import picocli.CommandLine.ParseResult;
  * current context.
  *
  * <p>{@code PCCTL_RUN} overrides the socket directory, {@code PCCTL_UNITS} the directory of enabled
- * systemd units, and {@code PCCTL_CONTEXT} the context.
+ * systemd units, and {@code PCCTL_CONTEXT} the context. {@code PCCTL_TOKEN} takes precedence over
+ * everything except {@code --context}.
  */
 public final class EndpointResolver {
   private static final String CONTEXT = "--context";
@@ -53,6 +52,9 @@ public final class EndpointResolver {
 
   /** Returns a client for a manager. Throws if there is none. */
   public ApiClient manager(ParseResult args) {
+    if (!args.hasMatchedOption(CONTEXT) && environment.variable(TokenTransport.TOKEN).isPresent()) {
+      return new ApiClient(TokenTransport.of(environment), console);
+    }
     Optional<String> contextName =
         Optional.<String>ofNullable(args.matchedOptionValue(CONTEXT, null))
             .or(() -> environment.variable("PCCTL_CONTEXT"));
@@ -106,6 +108,7 @@ public final class EndpointResolver {
   public Optional<ApiClient> findManager(ParseResult args) {
     boolean available =
         args.hasMatchedOption(CONTEXT)
+            || environment.variable(TokenTransport.TOKEN).isPresent()
             || environment.variable("PCCTL_CONTEXT").isPresent()
             || hasLocalManager()
             || ContextStore.of(environment).current().isPresent();
@@ -123,7 +126,7 @@ public final class EndpointResolver {
               + "Use sudo, or add yourself to the pcctl group and log in again: sudo usermod -aG"
               + " pcctl $USER");
     }
-    return new ApiClient(name, BoundedHttpClient.unix(socket));
+    return new ApiClient(new ApiTransport.Direct(name, BoundedHttpClient.unix(socket)), console);
   }
 
   /** Returns an error that explains why no manager is available and how to reach one. */
@@ -142,8 +145,7 @@ public final class EndpointResolver {
   /** Returns the join state reported by the local agent, or empty if the agent is unreachable. */
   private Optional<Candidates> agentJoinState() {
     try (ApiClient agent = agent()) {
-      return Optional.of(
-          agent.get(RequestTarget.of("/v1/join-requests"), JsonCodec.of(Candidates.class)));
+      return Optional.of(agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS));
     } catch (CliException unreachable) {
       return Optional.empty();
     }
@@ -187,6 +189,6 @@ public final class EndpointResolver {
         membership.flatMap(cluster -> cluster.managers().stream().findFirst());
     String url = manager.map(ClusterContext::urlOf).orElse("https://MANAGER:7670");
     return "pcctl context add %s %s\n".formatted(name, url)
-        + "To get the enrollment code, run on a manager node: pcctl cluster invite NAME";
+        + "To get the enrollment code, run on a manager node: pcctl user add NAME --role ROLE";
   }
 }

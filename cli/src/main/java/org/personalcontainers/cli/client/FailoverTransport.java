@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestNotSentException;
+import org.personalcontainers.transport.http.StreamedResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
@@ -33,12 +35,16 @@ final class FailoverTransport implements ApiTransport {
    * The statuses of a manager that was removed from the cluster or is unavailable. A GET is retried
    * on another manager.
    */
-  private static final Set<Integer> FAILOVER_STATUSES = Set.of(403, 503);
+  private static final Set<Integer> FAILOVER_STATUSES = Set.of(401, 503);
 
   private final ClusterContext context;
   private final Function<String, BoundedHttpClient> clientFactory;
   private final PrintStream notices;
   private final Map<String, BoundedHttpClient> clients = new HashMap<>();
+
+  /** The URLs that were announced as a fallback. Retries do not repeat the warning. */
+  private final Set<String> announced = new HashSet<>();
+
   private List<String> urls;
 
   /** The node name of the current manager, or empty if none has been reached yet. */
@@ -91,11 +97,31 @@ final class FailoverTransport implements ApiTransport {
     return rejection.orElseThrow(() -> allUnreachable(errors));
   }
 
+  /** Tries one manager. If that fails, the next call tries the next manager. */
+  @Override
+  public StreamedResponse stream(String path, Duration timeout) throws IOException {
+    String url = name();
+    boolean accepted = false;
+    try {
+      StreamedResponse response =
+          clients.computeIfAbsent(url, clientFactory).stream(
+              "GET", path, Map.of(), new byte[0], CONNECT_TIMEOUT);
+      accepted = !FAILOVER_STATUSES.contains(response.status());
+      return response;
+    } finally {
+      if (!accepted) {
+        urls = Stream.concat(urls.stream().skip(1), Stream.of(url)).toList();
+      }
+    }
+  }
+
   private void select(String url, RemotePeer manager, List<String> errors) {
     node = manager instanceof RemotePeer.Certified certified ? certified.name() : "";
     if (!errors.isEmpty()) {
-      notices.print(CliMessageFormatter.warning(String.join("; ", errors) + "; trying " + url));
-      notices.flush();
+      if (announced.add(url)) {
+        notices.print(CliMessageFormatter.warning(String.join("; ", errors) + "; trying " + url));
+        notices.flush();
+      }
       saveUrls(Stream.concat(Stream.of(url), urls.stream()));
     }
   }

@@ -5,9 +5,10 @@ import java.util.List;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.VolumeList;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestTarget;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -33,13 +34,8 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
   }
 
   @Override
-  public RequestTarget target(ParseResult args) {
-    return RequestTarget.of("/v1/volumes");
-  }
-
-  @Override
-  public JsonCodec<VolumeList> codec() {
-    return JsonCodec.of(VolumeList.class);
+  public ApiCall<NoBody, VolumeList> request(ParseResult args) {
+    return ApiEndpoints.LIST_VOLUMES.call();
   }
 
   @Override
@@ -47,15 +43,26 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NAME", "TYPE", "MOUNT", "STATUS", "HEAL"));
     for (VolumeList.Volume volume : response.volumes()) {
-      String heals = volume.heals().isEmpty() ? "-" : volume.heals();
+      String heals =
+          volume
+              .pendingHeals()
+              .map(fact -> StateLabels.describe(fact, count -> count + " pending"))
+              .orElse("-");
       rows.add(
           List.of(
               volume.name().value(),
-              volume.kind(),
+              volume
+                  .replication()
+                  .map(VolumeListCommand::describe)
+                  .orElse("local (not replicated)"),
               volume.mount().value(),
-              StateLabels.of(volume.state()),
+              StateLabels.ofConstant(volume.state().name()),
               heals));
     }
     return List.of(new TextTable(rows));
+  }
+
+  private static String describe(VolumeList.Replication replication) {
+    return "replica " + replication.replicas() + (replication.arbiters() == 0 ? "" : " + arbiter");
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.json;
 
 import java.nio.charset.StandardCharsets;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * Encodes and decodes one type as JSON, with strict parsing and size limits. Supports public,
@@ -14,35 +15,45 @@ public final class JsonCodec<T> {
   private final TypeCodec codec;
   private final JsonLimits limits;
 
-  private JsonCodec(Class<T> type, JsonLimits limits) {
+  private JsonCodec(Class<T> type, JsonLimits limits, CodecFactory factory) {
     this.type = type;
-    this.codec = new CodecFactory().of(type);
+    this.codec = factory.of(type);
     this.limits = limits;
   }
 
   /** Returns a codec for messages of up to 1 MiB. */
   public static <T> JsonCodec<T> of(Class<T> type) {
-    return new JsonCodec<>(type, JsonLimits.MESSAGE);
+    return new JsonCodec<>(type, JsonLimits.MESSAGE, new CodecFactory());
   }
 
   /** Returns a codec for cluster state or node status of up to 8 MiB. */
   public static <T> JsonCodec<T> large(Class<T> type) {
-    return new JsonCodec<>(type, JsonLimits.CLUSTER);
+    return new JsonCodec<>(type, JsonLimits.CLUSTER, new CodecFactory());
+  }
+
+  /** Returns a codec for documents and state files, which applies {@link StoredDefault}. */
+  public static <T> JsonCodec<T> stored(Class<T> type) {
+    return new JsonCodec<>(type, JsonLimits.CLUSTER, CodecFactory.forStoredState());
   }
 
   /** Encodes a value. Equal values produce identical bytes. */
   public byte[] write(T value) {
-    return JsonWriter.compact(codec.write(value)).getBytes(StandardCharsets.UTF_8);
+    return JsonText.compact(codec.write(value)).getBytes(StandardCharsets.UTF_8);
   }
 
   /** Encodes a value as indented JSON. */
   public String writePretty(T value) {
-    return JsonWriter.pretty(codec.write(value));
+    return JsonText.pretty(codec.write(value));
+  }
+
+  /** Encodes a value as a tree, for conversion to another format. */
+  public JsonValue toTree(T value) {
+    return codec.write(value);
   }
 
   /** Decodes a value. Throws only {@link DecodeException}, whatever the input is. */
   public T read(byte[] utf8) {
-    JsonValue json = JsonParser.parse(utf8, limits);
+    JsonValue json = JsonText.parse(utf8, limits);
     try {
       return type.cast(codec.read(json));
     } catch (DecodeException e) {

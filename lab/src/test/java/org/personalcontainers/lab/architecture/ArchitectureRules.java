@@ -34,11 +34,11 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
 
   /** The layers of core. Each can depend only on those before it. */
   private static final List<String> CORE_LAYERS =
-      List.of("spec", "compose", "cert", "status", "ledger", "step", "node", "plan");
+      List.of("spec", "compose", "cert", "status", "ledger", "step", "node", "json", "plan");
 
   /** These packages can depend on all layers, but not on each other. */
   private static final List<String> CORE_TOP_PACKAGES =
-      List.of("acme", "api", "check", "port", "json");
+      List.of("acme", "api", "check", "port", "process");
 
   private static final Pattern VAGUE_NAME =
       Pattern.compile(
@@ -184,6 +184,8 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
   private ArchRule pure() {
     return noClasses()
         .that(are(resideInAnyPackage(tree("core"), tree("gluster.plan"), tree("manager.planner"))))
+        .and()
+        .resideOutsideOfPackage(tree("core.process"))
         .should()
         .callCodeUnitWhere(
             DescribedPredicate.describe(

@@ -52,7 +52,7 @@ class BootstrapReportTest {
         Map.of("reference", List.of(ONE)), new PrintStream(output, true, StandardCharsets.UTF_8));
 
     String text = output.toString(StandardCharsets.UTF_8);
-    assertTrue(text.contains("Target for bootstrap: 1.3 times the reference."), text);
+    assertTrue(text.contains("Budget for bootstrap: 3.5 times the reference."), text);
   }
 
   @Test
@@ -60,7 +60,9 @@ class BootstrapReportTest {
     String text = BenchTraceWriter.text(Map.of("reference", List.of(ONE)));
 
     assertTrue(
-        text.contains("\"name\": \"start\", \"pid\": 1, \"tid\": 2, \"ts\": 10000, \"dur\": 20000"),
+        text.replaceAll("\\s", "")
+            .contains(
+                "\"name\":\"start\",\"cat\":\"\",\"pid\":1,\"tid\":2,\"ts\":10000,\"dur\":20000"),
         text);
   }
 

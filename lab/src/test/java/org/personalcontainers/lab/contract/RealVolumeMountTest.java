@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.personalcontainers.agent.host.CommandRunner;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -101,12 +101,12 @@ class RealVolumeMountTest {
         .isPresent();
   }
 
-  private static boolean hangs(NodePorts node) {
+  private static boolean hasHealth(NodePorts node, MountStatus.Health health) {
     return node.host()
         .mounts()
         .ifKnown()
         .map(mounts -> mounts.get(MOUNT_POINT))
-        .filter(mount -> mount.health() == MountStatus.Health.HUNG)
+        .filter(mount -> mount.health() == health)
         .isPresent();
   }
 
@@ -158,19 +158,22 @@ class RealVolumeMountTest {
   void remountsAfterClientIsKilled() {
     NodePorts first = members.getFirst();
     lab.node("pi1").shell("kill -9 $(pgrep -f '[p]rocess-name fuse')");
-    nodes.eventually(Duration.ofSeconds(10), () -> hangs(first));
+    nodes.eventually(Duration.ofSeconds(10), () -> hasHealth(first, MountStatus.Health.DEAD));
     assertEquals(new DaemonResult.Done(), mount(first, names));
     assertTrue(isHealthy(first));
   }
 
   @Test
   @Order(5)
-  void detectsAndRemountsHangingClient() {
+  void keepsMountWhoseClientIsSlow() {
     NodePorts first = members.getFirst();
+    String client = lab.node("pi1").shell("pgrep -f '[p]rocess-name fuse'");
     lab.node("pi1").shell("kill -STOP $(pgrep -f '[p]rocess-name fuse')");
-    nodes.eventually(Duration.ofSeconds(10), () -> hangs(first));
-    assertEquals(new DaemonResult.Done(), mount(first, names));
-    assertTrue(isHealthy(first));
+    nodes.eventually(Duration.ofSeconds(10), () -> hasHealth(first, MountStatus.Health.SLOW));
+    assertInstanceOf(DaemonResult.Busy.class, mount(first, names));
+    lab.node("pi1").shell("kill -CONT " + client);
+    nodes.eventually(Duration.ofSeconds(10), () -> isHealthy(first));
+    assertEquals(client, lab.node("pi1").shell("pgrep -f '[p]rocess-name fuse'"));
   }
 
   @Test

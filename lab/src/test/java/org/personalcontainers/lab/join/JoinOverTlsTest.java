@@ -27,6 +27,7 @@ import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.NodeAdmission;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ExpectedPeer;
@@ -106,7 +107,7 @@ class JoinOverTlsTest {
 
   private static Optional<BootstrapMessages.Preview> dryRun(JoinTestCluster testCluster) {
     try {
-      ClientResponse response = bootstrap(testCluster, "?dry=yes");
+      ClientResponse response = bootstrap(testCluster, "/plan");
       return response.status() == 200
           ? Optional.of(DRY_RUN_RESULT.read(response.body()))
           : Optional.empty();
@@ -136,9 +137,9 @@ class JoinOverTlsTest {
         "cluster: home\nnodes:\n  pi1: {address: 192.168.1.11}\n  pi2: {address: 192.168.1.12}\n";
     try (JoinTestCluster testCluster = new JoinTestCluster(directory)) {
       testCluster.startAgent("pi1", 11);
-      assertEquals(503, bootstrap(testCluster, "?dry=yes", Optional.of(yaml)).status());
+      assertEquals(503, bootstrap(testCluster, "/plan", Optional.of(yaml)).status());
       String other = yaml.replace("home", "work");
-      assertEquals(409, bootstrap(testCluster, "?dry=yes", Optional.of(other)).status());
+      assertEquals(409, bootstrap(testCluster, "/plan", Optional.of(other)).status());
     }
   }
 
@@ -195,6 +196,7 @@ class JoinOverTlsTest {
   void doesNotAdmitNodesWithoutValidKey() throws Exception {
     try (JoinTestCluster testCluster = new JoinTestCluster(directory)) {
       bootstrapThreeNodes(testCluster);
+      long refusals = RefusalLog.PROCESS.count(RefusalLog.Reason.JOIN);
       JoinTestCluster.TestAgent wrongKeyAgent = testCluster.startAgent("pi5", 15, OTHER, "pi5");
       eventually(
           "the node logs the key mismatch",
@@ -202,6 +204,7 @@ class JoinOverTlsTest {
               wrongKeyAgent.log.stream()
                   .anyMatch(line -> line.contains("differs from this node's join.yml")));
       assertEquals(0, testCluster.admission.pending().size());
+      assertTrue(RefusalLog.PROCESS.count(RefusalLog.Reason.JOIN) > refusals);
 
       JoinTestCluster.TestAgent duplicate =
           testCluster.startAgent("pi2", 12, JoinTestCluster.KEY, "another machine");

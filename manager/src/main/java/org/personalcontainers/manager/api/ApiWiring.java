@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.api;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -7,9 +8,12 @@ import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.NodeAdmission;
+import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Adapts node admission and the join key repository to the API's interfaces. */
@@ -31,9 +35,7 @@ public final class ApiWiring {
         cluster,
         new AdmissionsAdapter(admission),
         new JoinKeysAdapter(repository),
-        () ->
-            ClusterCaRecords.clusterCa(cluster.documents())
-                .map(ca -> new ClusterCaUserIssuer(ca, clock)),
+        () -> ClusterCaRecords.clusterCa(cluster.documents()),
         logs,
         eventLog,
         tracer,
@@ -76,7 +78,10 @@ public final class ApiWiring {
 
     private static JoinKeyList.Key key(JoinKeyRepository.Summary summary) {
       return new JoinKeyList.Key(
-          summary.id(), summary.state(), summary.remaining(), summary.uses());
+          summary.id(),
+          summary.state(),
+          summary.remaining().map(Duration::toSeconds),
+          summary.uses());
     }
 
     @Override

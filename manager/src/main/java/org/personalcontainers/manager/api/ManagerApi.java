@@ -1,21 +1,43 @@
 package org.personalcontainers.manager.api;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.user.PasswordHasher;
+import org.personalcontainers.manager.user.TokenService;
+import org.personalcontainers.manager.user.UserAuthenticator;
+import org.personalcontainers.manager.user.UserRepository;
+import org.personalcontainers.manager.user.UserRequestException;
+import org.personalcontainers.manager.user.UserService;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
-import org.personalcontainers.transport.identity.RemotePeer;
+import org.personalcontainers.transport.identity.ClusterCa;
 
 /** The manager's HTTP API, served on both the Unix socket and HTTPS. */
 public final class ManagerApi implements RequestHandler {
-  private final List<Endpoint> endpoints;
+  /** How long a follower waits for a credential that the leader may have just stored. */
+  private static final Duration REPLICATION_DELAY = Duration.ofSeconds(2);
+
+  private final ApiContext context;
+  private final UserAuthenticator authenticator;
+  private final ApiRouter router;
 
   /** The services that the endpoints use. */
   public record Dependencies(
@@ -23,120 +45,108 @@ public final class ManagerApi implements RequestHandler {
       ClusterAccess cluster,
       Admissions admissions,
       JoinKeyService joinKeys,
-      Supplier<Optional<UserCertificateIssuer>> issuer,
+      Supplier<Optional<ClusterCa>> ca,
       StackLogSource logs,
       EventLog eventLog,
       ReconcileTracer tracer,
       InstantSource clock) {}
 
   public ManagerApi(Dependencies dependencies) {
-    this.endpoints = endpoints(dependencies);
+    ClusterAccess cluster = dependencies.cluster();
+    UserRepository users =
+        new UserRepository(cluster::documents, cluster::write, dependencies.clock());
+    this.context = new ApiContext(cluster, dependencies.clock(), dependencies.eventLog());
+    this.authenticator = new UserAuthenticator(users);
+    this.router = new ApiRouter(routes(dependencies, context, users), authenticator::refresh);
   }
 
-  private static List<Endpoint> endpoints(Dependencies dependencies) {
-    ApiContext context = new ApiContext(dependencies.cluster(), dependencies.clock());
-    EnrollmentRepository enrollments =
-        new EnrollmentRepository(dependencies.cluster(), dependencies.clock());
-    List<Endpoint> endpoints = new ArrayList<>();
-    endpoints.addAll(
-        new StatusEndpoints(
-                context, dependencies.eventLog(), dependencies.tracer(), dependencies.self())
+  private static List<ApiRoute> routes(
+      Dependencies dependencies, ApiContext context, UserRepository users) {
+    PasswordHasher passwords = new PasswordHasher(dependencies.clock());
+    List<ApiRoute> routes = new ArrayList<>();
+    routes.add(new ApiRoute(ApiEndpoints.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
+    routes.addAll(new StatusEndpoints(context, dependencies.tracer(), dependencies.self()).all());
+    routes.addAll(new EventEndpoints(context).all());
+    routes.addAll(new SpecEndpoints(context).all());
+    routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
+    routes.addAll(new StackEndpoints(context).all());
+    routes.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
+    routes.addAll(new CertificateEndpoints(context).all());
+    routes.addAll(new SecretEndpoints(context).all());
+    routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
+    routes.addAll(
+        new UserEndpoints(
+                context,
+                new UserService(users, passwords),
+                new TokenService(users, passwords),
+                dependencies.ca())
             .all());
-    endpoints.addAll(new SpecEndpoints(context).all());
-    endpoints.addAll(
-        new NodeEndpoints(
-                context, dependencies.admissions(), dependencies.eventLog(), dependencies.self())
-            .all());
-    endpoints.addAll(new StackEndpoints(context, dependencies.eventLog()).all());
-    endpoints.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
-    endpoints.addAll(new CertificateEndpoints(context, dependencies.eventLog()).all());
-    endpoints.addAll(new SecretEndpoints(context, dependencies.eventLog()).all());
-    endpoints.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
-    endpoints.addAll(
-        new EnrollmentEndpoints(
-                context, enrollments, dependencies.eventLog(), dependencies.issuer())
-            .all());
-    return List.copyOf(endpoints);
+    return List.copyOf(routes);
   }
 
-  List<Endpoint> endpoints() {
-    return endpoints;
+  private static byte[] openApi() {
+    try (InputStream in = ManagerApi.class.getResourceAsStream("/openapi.json")) {
+      if (in == null) {
+        throw ApiException.notFound(
+            "this build does not include openapi.json", "see docs/reference/openapi.json");
+      }
+      return in.readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  ApiRouter router() {
+    return router;
+  }
+
+  public UserAuthenticator authenticator() {
+    return authenticator;
   }
 
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     try {
-      return dispatch(request, authenticate(request));
+      return handleAs(request, authenticate(request));
     } catch (ApiException e) {
-      return ApiResponses.of(e);
+      return e.toResponse();
     }
   }
 
-  /** Handles a request for a user whom another manager has already authenticated. */
-  public ServerResponse handleAs(ServerRequest request, String actor) throws InterruptedException {
-    try {
-      return dispatch(request, actor);
-    } catch (ApiException e) {
-      return ApiResponses.of(e);
-    }
+  /** Handles a request for a caller that this or another manager has already authenticated. */
+  public ServerResponse handleAs(ServerRequest request, Caller caller) throws InterruptedException {
+    return router.handle(request, caller);
   }
 
-  private ServerResponse dispatch(ServerRequest request, String actor) throws InterruptedException {
-    for (Endpoint endpoint : endpoints) {
-      Optional<Map<String, String>> pathParameters = endpoint.match(request.path());
-      if (pathParameters.isPresent() && endpoint.method().equals(request.method())) {
-        return dispatch(endpoint, new ApiRequest(request, pathParameters.get(), actor));
+  /** Throws {@link ApiException} if the request has invalid credentials. */
+  Caller authenticate(ServerRequest request) throws InterruptedException {
+    ClusterAccess cluster = context.cluster();
+    long deadline = System.nanoTime() + REPLICATION_DELAY.toNanos();
+    while (true) {
+      long changes = cluster.changes();
+      try {
+        return authenticator.authenticate(request);
+      } catch (UserRequestException e) {
+        long left = deadline - System.nanoTime();
+        if (e.error().code() != ErrorCode.UNAUTHENTICATED) {
+          throw new ApiException(e.error());
+        }
+        checkUsersAreReadable();
+        if (left <= 0 || !(cluster.raftRole() instanceof RaftRole.Follower)) {
+          throw new ApiException(e.error());
+        }
+        cluster.awaitChange(changes, Duration.ofNanos(left));
       }
     }
-    throw ApiException.notFound(
-        "unknown endpoint " + request.method() + " " + request.path(),
-        "check that pcctl and the manager have the same version; see docs/reference/api.md");
   }
 
-  private static ServerResponse dispatch(Endpoint endpoint, ApiRequest apiRequest)
-      throws InterruptedException {
-    try {
-      return endpoint.handler().handle(apiRequest);
-    } catch (UnknownOutcomeException e) {
-      throw ApiException.unknownOutcome(
-          String.valueOf(e.getMessage()), apiRequest.request().path());
+  /** A manager that cannot read the users must not report valid credentials as invalid. */
+  private void checkUsersAreReadable() {
+    context.state();
+    if (context.cluster().missingKey().isPresent()) {
+      throw ApiException.unavailable(
+          "this manager cannot read the users because it does not have the encryption key",
+          "use another manager, or run pcctl on this node");
     }
-  }
-
-  /**
-   * Returns the client's name as it is recorded in the history. File permissions control access to
-   * the Unix socket.
-   */
-  private static String authenticate(ServerRequest request) {
-    return switch (request.peer()) {
-      case RemotePeer.LocalUser user -> user.user();
-      case RemotePeer.Certified certified -> authorizeCertificate(certified, request);
-      case RemotePeer.Unauthenticated unauthenticated -> authorizeUnauthenticated(request);
-      case RemotePeer.Anonymous anonymous -> authorizeUnauthenticated(request);
-    };
-  }
-
-  /** A manager that forwards a request names the original user in the {@code for} parameter. */
-  private static String authorizeCertificate(RemotePeer.Certified peer, ServerRequest request) {
-    return switch (peer.role()) {
-      case USER -> peer.name();
-      case MANAGER ->
-          Optional.ofNullable(request.query().get("for")).orElse("manager on " + peer.name());
-      case AGENT, METRICS ->
-          throw ApiException.forbidden(
-              "a certificate with role "
-                  + peer.role().name().toLowerCase(Locale.ROOT)
-                  + " cannot access this endpoint",
-              "to get a user certificate, run: pcctl context add");
-    };
-  }
-
-  private static String authorizeUnauthenticated(ServerRequest request) {
-    if (request.path().equals(EnrollmentEndpoints.USERS)) {
-      return "anonymous";
-    }
-    throw ApiException.forbidden(
-        "this endpoint requires a user certificate issued by this cluster",
-        "ask an operator to run: pcctl cluster invite NAME; then run here: pcctl context add");
   }
 }

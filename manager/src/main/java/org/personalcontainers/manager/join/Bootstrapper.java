@@ -46,7 +46,8 @@ import org.personalcontainers.transport.join.Nonce;
 public final class Bootstrapper {
   /** The lifetime of the join key used for bootstrap starts at bootstrap. */
   private static final JoinKeyList.CreateRequest DEFAULT_KEY_OPTIONS =
-      new JoinKeyList.CreateRequest(Optional.of(Duration.ofHours(24)), Optional.empty());
+      new JoinKeyList.CreateRequest(
+          Optional.of(Duration.ofHours(24).toSeconds()), Optional.empty());
 
   private static final String MANAGER_LANE = "manager";
 
@@ -118,6 +119,10 @@ public final class Bootstrapper {
     record Rejected(Result.Rejected rejection) implements DryRunResult {}
   }
 
+  public boolean hasCluster() {
+    return store.state().isPresent();
+  }
+
   /** Validates a bootstrap without changing anything. */
   public synchronized DryRunResult dryRun(Optional<String> yaml) {
     try {
@@ -183,6 +188,8 @@ public final class Bootstrapper {
       case StoreResult.Committed _, StoreResult.Conflict _ -> admitAll(store.state().orElseThrow());
       case StoreResult.NotLeader(var leader) ->
           retryableFailure("this manager is not the leader yet", "try again in a few seconds");
+      case StoreResult.Incompatible(String reason) ->
+          permanentFailure(reason, "run the command again afterwards");
       case StoreResult.TooLarge(String reason) ->
           permanentFailure(reason, "bootstrap with fewer nodes");
       case StoreResult.Unknown(String reason) -> {

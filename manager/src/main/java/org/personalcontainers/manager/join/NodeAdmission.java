@@ -5,10 +5,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.events.EventSink;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.store.MemberId;
@@ -21,7 +23,6 @@ import org.personalcontainers.transport.join.JoinProof;
 import org.personalcontainers.transport.join.JoinSide;
 import org.personalcontainers.transport.join.JoiningNode;
 import org.personalcontainers.transport.join.NodePublicKey;
-import org.personalcontainers.transport.join.Nonce;
 
 /**
  * Decides on join requests after bootstrap. A valid join key admits a new or returning node. Any
@@ -33,9 +34,9 @@ public final class NodeAdmission {
   private final JoinStore store;
   private final JoinKeyRepository keys;
   private final InstantSource clock;
-  private final RandomGenerator random;
   private final Duration pollTimeout;
   private final PendingJoinRequests pending;
+  private volatile EventSink events = (_, _, _) -> {};
 
   /**
    * Creates the admission service.
@@ -47,25 +48,24 @@ public final class NodeAdmission {
       JoinKeyRepository keys,
       InstantSource clock,
       LongSupplier nanos,
-      RandomGenerator random,
       Duration pollTimeout) {
     this.store = store;
     this.keys = keys;
     this.clock = clock;
-    this.random = random;
     this.pollTimeout = pollTimeout;
     this.pending = new PendingJoinRequests(nanos);
   }
 
-  /**
-   * Returns the server's proof. For an unknown key it returns a random value that looks like a
-   * proof.
-   */
-  JoinProof challenge(ForwardedJoin.Hello hello) {
+  /** Sets the receiver of the event that a node has joined with a join key. */
+  public void onEvent(EventSink sink) {
+    events = sink;
+  }
+
+  /** Returns the server's proof, or empty if the key is unknown. */
+  Optional<JoinProof> challenge(ForwardedJoin.Hello hello) {
     return keys.find(hello.hello().key())
         .filter(stored -> isForThisCluster(hello))
-        .map(stored -> hello.transcript().proof(stored.record().key(), JoinSide.SERVER))
-        .orElseGet(() -> new JoinProof(Nonce.generate(random).value()));
+        .map(stored -> hello.transcript().proof(stored.record().key(), JoinSide.SERVER));
   }
 
   private boolean isForThisCluster(ForwardedJoin.Hello hello) {
@@ -148,11 +148,14 @@ public final class NodeAdmission {
               ? pending(
                   candidate,
                   nodeKey,
+                  NodeList.Cause.NODE_KEY_REVOKED,
                   "the node was removed or replaced and still uses its revoked key")
               : commitAdmission(state, candidate, nodeKey, Optional.of(key), "join");
       case REVOKED -> reject(state, AdmitNodeChange.REVOKED);
-      case EXPIRED -> pending(candidate, nodeKey, AdmitNodeChange.EXPIRED);
-      case EXHAUSTED -> pending(candidate, nodeKey, AdmitNodeChange.USED_UP);
+      case EXPIRED ->
+          pending(candidate, nodeKey, NodeList.Cause.JOIN_KEY_EXPIRED, AdmitNodeChange.EXPIRED);
+      case EXHAUSTED ->
+          pending(candidate, nodeKey, NodeList.Cause.JOIN_KEY_EXHAUSTED, AdmitNodeChange.USED_UP);
     };
   }
 
@@ -170,7 +173,7 @@ public final class NodeAdmission {
             : conflict
                 + " and is not in cluster.yml; if this machine replaces it, run: pcctl node rm "
                 + name;
-    pending.put(candidate, nodeKey, reason);
+    pending.put(candidate, nodeKey, NodeList.Cause.NAME_CONFLICT, reason);
     return reject(state, reason);
   }
 
@@ -190,11 +193,18 @@ public final class NodeAdmission {
       throws InterruptedException {
     CommitResult result =
         store.change(new AdmitNodeChange(store, clock, candidate, nodeKey, key, actor));
+    if (result instanceof CommitResult.Committed && key.isPresent()) {
+      events.record(
+          EventType.NODE_ADMITTED,
+          EventSubject.node(candidate.name()),
+          "node %s at %s joined with join key %s"
+              .formatted(candidate.name(), candidate.address(), key.get().key().id()));
+    }
     return switch (result) {
       case CommitResult.Committed _ ->
           admitted(state, AdmissionRecord.of(store.documents(), candidate.name()).orElseThrow());
-      case CommitResult.Rejected(String reason) -> {
-        pending.put(candidate, nodeKey, reason);
+      case CommitResult.Rejected(String reason, _) -> {
+        pending.put(candidate, nodeKey, NodeList.Cause.REJECTED, reason);
         yield reject(state, reason);
       }
       case CommitResult.Unknown(String reason) ->
@@ -202,9 +212,10 @@ public final class NodeAdmission {
     };
   }
 
-  private JoinDecision pending(JoiningNode candidate, NodePublicKey nodeKey, String reason)
+  private JoinDecision pending(
+      JoiningNode candidate, NodePublicKey nodeKey, NodeList.Cause cause, String reason)
       throws InterruptedException {
-    pending.put(candidate, nodeKey, reason);
+    pending.put(candidate, nodeKey, cause, reason);
     awaitAdmission(candidate.name());
     Optional<AdmissionRecord> record = AdmissionRecord.of(store.documents(), candidate.name());
     Optional<ClusterState> state = store.state();
@@ -314,8 +325,8 @@ public final class NodeAdmission {
         }
         yield new Result.Done();
       }
-      case CommitResult.Rejected(String reason) ->
-          new Result.Rejected(reason, "fix the problem and try again");
+      case CommitResult.Rejected(String reason, Optional<String> remedy) ->
+          new Result.Rejected(reason, remedy.orElse("fix the problem and try again"));
       case CommitResult.Unknown(String reason) ->
           new Result.Rejected(reason, "to check whether the node was admitted, run: pcctl node ls");
     };

@@ -3,11 +3,14 @@ package org.personalcontainers.manager.membership;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.StateSchema;
 import org.personalcontainers.manager.store.StoreResult;
 
 /**
@@ -42,7 +45,7 @@ final class OutdatedLeaderHandover {
   private boolean canReadState() {
     try {
       Optional<ClusterState> _ = ClusterStateDocument.of(store());
-      return true;
+      return !StateSchema.CURRENT.isOlderThan(store());
     } catch (DecodeException e) {
       return false;
     }
@@ -59,15 +62,18 @@ final class OutdatedLeaderHandover {
    * reads the latest state.
    */
   private boolean tryStepDown(long term) {
-    if (!(store().confirmLeadership(term) instanceof StoreResult.Committed) || canReadState()) {
+    StoreResult round = store().confirmLeadership(term);
+    if (!(round instanceof StoreResult.Committed || round instanceof StoreResult.Incompatible)
+        || canReadState()) {
       return false;
     }
     StoreResult result = store().remove(services.self());
     if (result instanceof StoreResult.NotLeader) {
       services
           .eventLog()
-          .accept(
-              services.self().node(),
+          .record(
+              EventType.MANAGER_OUTDATED,
+              EventSubject.node(services.self().node()),
               "manager is too old to read the cluster state and is transferring leadership; upgrade"
                   + " personal-containers-manager on this node");
       return true;

@@ -16,20 +16,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.manager.api.ClusterAccess;
 import org.personalcontainers.manager.certificates.CertificateRepository;
+import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
-import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Serves {@code GET /metrics} for this manager without forwarding to the leader. Other requests and
@@ -42,14 +43,20 @@ public final class ManagerMetrics implements RequestHandler {
   private final ReconcileCounters counters;
   private final ClusterAccess cluster;
   private final InstantSource clock;
+  private final Predicate<ServerRequest> canRead;
   private final RequestHandler next;
   private Optional<Registry> registry = Optional.empty();
 
   public ManagerMetrics(
-      ReconcileCounters counters, ClusterAccess cluster, InstantSource clock, RequestHandler next) {
+      ReconcileCounters counters,
+      ClusterAccess cluster,
+      InstantSource clock,
+      Predicate<ServerRequest> canRead,
+      RequestHandler next) {
     this.counters = counters;
     this.cluster = cluster;
     this.clock = clock;
+    this.canRead = canRead;
     this.next = next;
   }
 
@@ -88,6 +95,7 @@ public final class ManagerMetrics implements RequestHandler {
           "Number of plans that violated an invariant; the affected steps were skipped",
           counters,
           ReconcileCounters::invalidPlans);
+      registerRefusals();
       FunctionTimer.builder(
               PREFIX + "plans",
               counters,
@@ -131,6 +139,15 @@ public final class ManagerMetrics implements RequestHandler {
           cluster,
           ManagerMetrics::unreachable);
       gauge("heap_bytes", "JVM heap memory in use", Runtime.getRuntime(), ManagerMetrics::heap);
+    }
+
+    private void registerRefusals() {
+      for (RefusalLog.Reason reason : RefusalLog.Reason.values()) {
+        FunctionCounter.builder(PREFIX + "refusals", RefusalLog.PROCESS, log -> log.count(reason))
+            .tag("reason", reason.label())
+            .description("Number of refused connections and requests, by reason")
+            .register(meters);
+      }
     }
 
     /** Volumes and certificates change, so their rows are registered on each scrape. */
@@ -194,21 +211,7 @@ public final class ManagerMetrics implements RequestHandler {
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     boolean isScrape = request.method().equals("GET") && request.path().equals("/metrics");
-    return isScrape && canRead(request.peer()) ? scrape() : next.handle(request);
-  }
-
-  /** Clients of the Unix socket have full access. */
-  private static boolean canRead(RemotePeer peer) {
-    return switch (peer) {
-      case RemotePeer.LocalUser user -> true;
-      case RemotePeer.Certified member ->
-          switch (member.role()) {
-            case METRICS, USER -> true;
-            case AGENT, MANAGER -> false;
-          };
-      case RemotePeer.Unauthenticated unauthenticated -> false;
-      case RemotePeer.Anonymous anonymous -> false;
-    };
+    return isScrape && canRead.test(request) ? scrape() : next.handle(request);
   }
 
   private ServerResponse scrape() {

@@ -2,23 +2,27 @@ package org.personalcontainers.manager.peer;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.ManagerPeers;
+import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.encryption.EncryptionKeyring;
+import org.personalcontainers.manager.events.EventRecord;
 import org.personalcontainers.manager.peer.PeerRequest.ForwardedResponse;
 import org.personalcontainers.manager.peer.PeerRequest.PeerState;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerRequestRejectedException;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Sends requests to one other manager. */
 record PeerClient(PeerGroup group, NodeName peer) {
   private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(35);
 
-  /** Returns the peer's recent events and observations. */
+  /** Returns the peer's observations. */
   PeerState fetchState() throws IOException {
     return PeerState.CODEC.read(
         call(new PeerRequest.GetState(), new byte[0], FETCH_TIMEOUT).header());
@@ -30,9 +34,13 @@ record PeerClient(PeerGroup group, NodeName peer) {
         call(new PeerRequest.GetKeys(), new byte[0], FETCH_TIMEOUT).header());
   }
 
-  ServerResponse forward(ServerRequest request, String user) throws IOException {
+  void sendEvents(List<EventRecord> events) throws IOException {
+    call(new PeerRequest.AddEvents(events), new byte[0], EVENTS_TIMEOUT);
+  }
+
+  ServerResponse forward(ServerRequest request, Caller caller) throws IOException {
     PeerRequest forwarded =
-        new PeerRequest.Forward(request.method(), request.path(), request.query(), user);
+        new PeerRequest.Forward(request.method(), request.path(), request.query(), caller);
     try {
       PeerEnvelope response = call(forwarded, request.body(), FORWARD_TIMEOUT);
       ForwardedResponse header = ForwardedResponse.CODEC.read(response.header());

@@ -15,8 +15,8 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.manager.api.ClusterAccess;
-import org.personalcontainers.manager.api.ManagerPeers;
+import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinStore;
@@ -164,8 +164,9 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
 
   @Override
   public CommitResult change(StateChangeRequest change) throws InterruptedException {
-    return runtime.isPresent()
-        ? runtime.get().cluster().change(change)
+    Optional<ClusterRuntime> running = runtime;
+    return running.isPresent()
+        ? running.get().cluster().change(change)
         : new CommitResult.Rejected("the manager on this node is not part of a cluster");
   }
 
@@ -284,8 +285,9 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
 
   @Override
   public void awaitChange(long lastSeen, Duration timeout) throws InterruptedException {
-    if (runtime.isPresent()) {
-      runtime.get().cluster().awaitChange(lastSeen, timeout);
+    Optional<ClusterRuntime> running = runtime;
+    if (running.isPresent()) {
+      running.get().cluster().awaitChange(lastSeen, timeout);
     }
   }
 

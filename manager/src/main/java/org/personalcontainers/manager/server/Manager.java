@@ -12,26 +12,28 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.agents.AgentLogClient;
 import org.personalcontainers.manager.api.ApiWiring;
-import org.personalcontainers.manager.api.EventLog;
+import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
 import org.personalcontainers.manager.api.ManagerApi;
-import org.personalcontainers.manager.api.PlanView;
-import org.personalcontainers.manager.api.ReconcileRecorder;
-import org.personalcontainers.manager.api.ReconcileTracer;
-import org.personalcontainers.manager.api.SpecStackDeployer;
 import org.personalcontainers.manager.certificates.AcmeSubprocess;
-import org.personalcontainers.manager.join.BootstrapEndpoints;
+import org.personalcontainers.manager.cluster.ReconcileRecorder;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.Bootstrapper;
 import org.personalcontainers.manager.join.JoinKeyRepository;
+import org.personalcontainers.manager.join.JoinRequestEndpoints;
 import org.personalcontainers.manager.join.LocalAgentSocketClient;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.metrics.ManagerMetrics;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
+import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
+import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -51,19 +53,22 @@ public final class Manager implements AutoCloseable {
   private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofMinutes(1);
 
   private static final String DISK_ROLLBACK_MESSAGE =
-      EventList.DISK_ROLLBACK
-          + ": the manager will not vote until it has caught up with the other managers";
+      "disk rollback detected: the manager will not vote until it has caught up with the other"
+          + " managers";
 
   private final ClusterLifecycle lifecycle;
   private final BoundedHttpServer socket;
   private final BoundedHttpServer tlsServer;
+  private final EventLog eventLog;
   private final List<Thread> backgroundTasks;
 
   private Manager(
       ClusterLifecycle lifecycle,
       BoundedHttpServer socket,
       BoundedHttpServer tlsServer,
+      EventLog eventLog,
       List<Thread> backgroundTasks) {
+    this.eventLog = eventLog;
     this.lifecycle = lifecycle;
     this.socket = socket;
     this.tlsServer = tlsServer;
@@ -91,8 +96,7 @@ public final class Manager implements AutoCloseable {
     CloneDetector cloneDetector = new CloneDetector(self, paths, log);
     ClusterLifecycle lifecycle =
         new ClusterLifecycle(
-            new RaftStoreFactory(
-                paths, self, fatalHandler, () -> eventLog.recordLocal(DISK_ROLLBACK_MESSAGE)),
+            storeFactory(paths, self, fatalHandler, eventLog),
             self,
             opened ->
                 new ClusterRuntime(
@@ -110,7 +114,8 @@ public final class Manager implements AutoCloseable {
             lifecycle, agent, clock, random, tracer, SpecStackDeployer.forBootstrap(clock));
     JoinKeyRepository keys = new JoinKeyRepository(lifecycle, clock, random);
     NodeAdmission admission =
-        new NodeAdmission(lifecycle, keys, clock, System::nanoTime, random, ADMISSION_HOLD);
+        new NodeAdmission(lifecycle, keys, clock, System::nanoTime, ADMISSION_HOLD);
+    admission.onEvent(eventLog);
     AgentLogClient logs = new AgentLogClient(connector(self, paths));
     ManagerApi api =
         new ManagerApi(
@@ -120,29 +125,51 @@ public final class Manager implements AutoCloseable {
     RequestHandler leaderForwarder =
         cloneDetector.guard(
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
-    RequestHandler routes = new ManagerMetrics(metrics, lifecycle, clock, leaderForwarder);
-    BootstrapEndpoints joinEndpoints =
-        new BootstrapEndpoints(bootstrapper, admission, PlanView::preview);
+    RequestHandler routes =
+        new ManagerMetrics(
+            metrics, lifecycle, clock, api.authenticator()::canReadMetrics, leaderForwarder);
+
     BoundedHttpServer socket =
         openSocket(
             paths,
             new SocketRouter(
-                joinEndpoints,
+                new BootstrapEndpoints(bootstrapper, PlanView::preview, eventLog).router(),
+                new JoinRequestEndpoints(admission),
                 new MemberCommandEndpoint(self.node(), lifecycle::execute),
                 routes,
                 new UnixGroups(paths.groupFile())));
-    BoundedHttpServer tlsServer =
-        BoundedHttpServer.tls(
-            paths.apiAddress(),
-            self::tls,
-            ServerLimits.forDaemon(),
-            RevocationFilter.withRateLimit(
-                new RateLimitFilter(System::nanoTime, Thread::sleep), self::revokedKeys, routes));
+    BoundedHttpServer tlsServer = openPort(paths, self, api, routes);
     List<Thread> backgroundTasks =
         List.of(
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
             Thread.startVirtualThread(() -> startKeyLifetimes(keys)));
-    return new Manager(lifecycle, socket, tlsServer, backgroundTasks);
+    return new Manager(lifecycle, socket, tlsServer, eventLog, backgroundTasks);
+  }
+
+  private static RaftStoreFactory storeFactory(
+      ManagerPaths paths, ManagerIdentity self, FatalErrorHandler fatalHandler, EventLog eventLog)
+      throws IOException {
+    return new RaftStoreFactory(
+        paths,
+        self,
+        RaftSettings.Timing.DEFAULT,
+        fatalHandler,
+        () -> eventLog.recordLocal(EventType.DISK_ROLLBACK, DISK_ROLLBACK_MESSAGE));
+  }
+
+  private static BoundedHttpServer openPort(
+      ManagerPaths paths, ManagerIdentity self, ManagerApi api, RequestHandler routes)
+      throws IOException {
+    return BoundedHttpServer.tls(
+        paths.apiAddress(),
+        self::tls,
+        ServerLimits.forDaemon(),
+        api.authenticator()::isMember,
+        RevocationFilter.withRateLimit(
+            new RateLimitFilter(System::nanoTime, Thread::sleep),
+            api.authenticator()::isTrusted,
+            self::revokedKeys,
+            routes));
   }
 
   private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {
@@ -211,6 +238,7 @@ public final class Manager implements AutoCloseable {
   @Override
   public void close() throws IOException {
     backgroundTasks.forEach(Thread::interrupt);
+    eventLog.shutDown();
     socket.close();
     tlsServer.close();
     lifecycle.close();

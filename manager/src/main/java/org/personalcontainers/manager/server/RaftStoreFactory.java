@@ -30,7 +30,7 @@ import org.personalcontainers.manager.store.atomix.TlsRaftTransport;
 /** Creates this manager's Raft store, or reopens the one on disk. */
 final class RaftStoreFactory {
   private static final JsonCodec<RaftGroupFile> GROUP_FILE_CODEC =
-      JsonCodec.of(RaftGroupFile.class);
+      JsonCodec.stored(RaftGroupFile.class);
   private static final int GROUP_NAME_BYTES = 16;
 
   /** The size of a full store with two snapshots, its log and the exported documents. */
@@ -38,6 +38,7 @@ final class RaftStoreFactory {
 
   private final ManagerPaths paths;
   private final ManagerIdentity identity;
+  private final RaftSettings.Timing timing;
   private final FatalErrorHandler fatalHandler;
   private final Runnable onDiskRollback;
   private final EncryptionKeyring keyring;
@@ -57,11 +58,13 @@ final class RaftStoreFactory {
   RaftStoreFactory(
       ManagerPaths paths,
       ManagerIdentity identity,
+      RaftSettings.Timing timing,
       FatalErrorHandler fatalHandler,
       Runnable onDiskRollback)
       throws IOException {
     this.paths = paths;
     this.identity = identity;
+    this.timing = timing;
     this.fatalHandler = fatalHandler;
     this.onDiskRollback = onDiskRollback;
     this.keyring = EncryptionKeyring.load(paths.keyringFile());
@@ -197,7 +200,8 @@ final class RaftStoreFactory {
 
   private RaftSettings settings(RaftGroupFile groupFile) {
     MemberAddress address = new MemberAddress(groupFile.address().value(), groupFile.port());
-    return RaftSettings.of(identity.member(), address, paths.raftDirectory());
+    return new RaftSettings(
+        identity.member(), address, paths.raftDirectory(), timing, RaftSettings.DiskLimits.DEFAULT);
   }
 
   private TlsRaftTransport openTransport() throws IOException {

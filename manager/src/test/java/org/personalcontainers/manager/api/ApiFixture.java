@@ -2,29 +2,29 @@ package org.personalcontainers.manager.api;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
-import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.transport.identity.CertificatePemCodec;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.cluster.ReconcileRecorder;
+import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
 /** The real API over an in-memory cluster. */
-public final class ApiFixture implements Admissions, JoinKeyService, UserCertificateIssuer {
+public final class ApiFixture implements Admissions, JoinKeyService {
   public static final NodeName PI1 = new NodeName("pi1");
 
   private static final JoinKeyId KEY = new JoinKeyId("4f7a09c1deadbeef");
@@ -35,6 +35,7 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
   private final List<JoinKeyId> revoked = new ArrayList<>();
   private final ClusterCa ca = ClusterCa.create(new ClusterId("c1"));
   private volatile Instant now = Instant.now();
+  private final EventLog eventLog = new EventLog(PI1, () -> now);
   private volatile StackLogSource logs =
       (node, target) -> {
         throw new IOException("no log source configured");
@@ -83,9 +84,12 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
     now = now.plus(duration);
   }
 
+  public EventLog eventLog() {
+    return eventLog;
+  }
+
   public ManagerApi api() {
     InstantSource clock = () -> now;
-    EventLog eventLog = new EventLog(PI1, clock);
     ReconcileTracer tracer = new ReconcileTracer(clock, new ReconcileRecorder(eventLog));
     return new ManagerApi(
         new ManagerApi.Dependencies(
@@ -93,7 +97,7 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
             cluster,
             this,
             this,
-            () -> Optional.of(this),
+            () -> Optional.of(ca),
             (node, target) -> logs.read(node, target),
             eventLog,
             tracer,
@@ -107,8 +111,9 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
             new NodeName("pi9"),
             new IpAddress("192.0.2.19"),
             "ab".repeat(32),
+            NodeList.Cause.JOIN_KEY_EXPIRED,
             "the join key has expired",
-            Duration.ofMinutes(3)));
+            180));
   }
 
   @Override
@@ -132,13 +137,16 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
     return new JoinKeyList(
         List.of(
             new JoinKeyList.Key(
-                KEY, JoinKeyList.State.ACTIVE, Optional.of(Duration.ofHours(23)), Optional.of(2))));
+                KEY,
+                JoinKeyList.State.ACTIVE,
+                Optional.of(Duration.ofHours(23).toSeconds()),
+                Optional.of(2))));
   }
 
   @Override
   public CreateResult create(JoinKeyList.CreateRequest request, String actor) {
     JoinKeyList.Key key =
-        new JoinKeyList.Key(KEY, JoinKeyList.State.ACTIVE, request.ttl(), request.uses());
+        new JoinKeyList.Key(KEY, JoinKeyList.State.ACTIVE, request.ttlSeconds(), request.uses());
     return new CreateResult.Created(new JoinKeyList.Created(key, "pc-made-for-" + actor));
   }
 
@@ -149,15 +157,5 @@ public final class ApiFixture implements Admissions, JoinKeyService, UserCertifi
     }
     revoked.add(key);
     return new RevokeResult.Done();
-  }
-
-  @Override
-  public String caCertificate() {
-    return CertificatePemCodec.encode(ca.certificate());
-  }
-
-  @Override
-  public String issue(UserName name, Enrollment.Role role, PublicKey key) {
-    return new ClusterCaUserIssuer(ca, () -> now).issue(name, role, key);
   }
 }

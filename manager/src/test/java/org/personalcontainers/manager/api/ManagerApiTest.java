@@ -14,13 +14,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.history.LabeledSpecs;
 import org.personalcontainers.manager.history.NodeYamlEditor;
 import org.personalcontainers.manager.reconciler.CommitResult;
@@ -51,7 +54,7 @@ class ManagerApiTest {
   void appliesSpecWithCommentsAndAuthorAfterDryRun() throws InterruptedException {
     SpecRevision old = spec();
     SpecRevision updated = new SpecRevision(old.revision(), "# mine\n" + withLabel(old.yaml()));
-    ApplySpecResult dryRunResult = read(ApplySpecResult.class, put("/v1/spec", "dry", updated));
+    ApplySpecResult dryRunResult = read(ApplySpecResult.class, put("/v1/spec", "dry_run", updated));
     assertEquals(ApplySpecResult.Outcome.DRY_RUN, dryRunResult.outcome());
     assertTrue(dryRunResult.diff().startsWith("+ # mine\n"), dryRunResult.diff());
     assertEquals(old, spec());
@@ -186,8 +189,9 @@ class ManagerApiTest {
     assertEquals(ApprovalList.State.APPROVED, approved.state());
     assertTrue(
         failedBrick.cluster().state().orElseThrow().ledger().approvals().contains(approved.id()));
-    EventList events = read(EventList.class, get("/v1/events"));
-    assertTrue(events.events().getFirst().text().startsWith("anna approved "));
+    ClusterEvent event = read(EventList.class, get("/v1/events")).all().getFirst();
+    assertEquals(EventType.APPROVAL_GRANTED, event.type());
+    assertEquals(Optional.of(new ClusterEvent.Actor("anna", "local")), event.actor());
     assertEquals(
         404, call("POST", RequestTarget.of("/v1/approvals/nothing"), new byte[0]).status());
   }
@@ -195,13 +199,13 @@ class ManagerApiTest {
   @ParameterizedTest
   @CsvSource({
     "GET, /v1/nothing, 404",
-    "DELETE, /v1/spec, 404",
+    "DELETE, /v1/spec, 405",
     "GET, /v1/nodes/pi7, 404",
     "GET, /v1/nodes/Pi_7, 400",
     "PUT, /v1/spec, 400",
     "GET, /v1/history/x, 400",
     "GET, /v1/history/99, 404",
-    "GET, /v1/history/-1, 404",
+    "GET, /v1/history/-1, 400",
     "DELETE, /v1/keys/beefbeefbeefbeef, 404",
     "POST, /v1/nodes/pi8/admit, 404",
     "POST, /v1/nodes/pi9/admit, 204",
@@ -317,7 +321,7 @@ class ManagerApiTest {
   private ServerResponse put(String path, String query, SpecRevision revision)
       throws InterruptedException {
     RequestTarget target =
-        query.isEmpty() ? RequestTarget.of(path) : RequestTarget.of(path).with(query, "yes");
+        query.isEmpty() ? RequestTarget.of(path) : RequestTarget.of(path).with(query, "true");
     return call("PUT", target, JsonCodec.of(SpecRevision.class).write(revision));
   }
 

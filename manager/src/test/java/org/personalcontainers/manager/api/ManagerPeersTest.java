@@ -25,10 +25,13 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.cluster.CachedObservations;
+import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.ClusterTls;
@@ -57,12 +60,12 @@ class ManagerPeersTest {
     }
 
     @Override
-    public ServerResponse forward(NodeName to, ServerRequest request, String actor)
+    public ServerResponse forward(NodeName to, ServerRequest request, Caller caller)
         throws IOException {
       if (busy) {
         throw new NotForwardedException("too many requests");
       }
-      forwarded.add(actor + " to " + to + ": " + request.method() + " " + request.path());
+      forwarded.add(caller.name() + " to " + to + ": " + request.method() + " " + request.path());
       return ServerResponse.text(200, "from the leader");
     }
   }
@@ -149,14 +152,14 @@ class ManagerPeersTest {
   }
 
   @Test
-  void followerServesEventsLocally() throws InterruptedException {
+  void followerListsItsOwnEventsOnlyWhileDisconnectedFromLeader() throws InterruptedException {
     fixture.cluster().follow(TWO);
-    connectPeers(false, Optional.empty(), ApiFixture.PI1, PI2);
-    assertEquals(0, JsonCodec.of(EventList.class).read(send("/v1/events").body()).events().size());
-    assertEquals(List.of(), forwarded);
     connectPeers(false, Optional.empty(), ApiFixture.PI1);
+    assertEquals(List.of(), JsonCodec.of(EventList.class).read(send("/v1/events").body()).all());
+    assertEquals(List.of(), forwarded);
+    connectPeers(false, Optional.empty(), ApiFixture.PI1, PI2);
     send("/v1/events");
-    assertEquals(List.of(), forwarded, "requests must not be forwarded to a disconnected peer");
+    assertEquals(List.of("anna to pi2: GET /v1/events"), forwarded);
   }
 
   @Test
@@ -172,17 +175,18 @@ class ManagerPeersTest {
         ApiFixture.PI1,
         PI2);
     ClusterStatus status = status();
-    assertEquals(
-        Optional.of(new ClusterStatus.CacheInfo(PI2, Duration.ofSeconds(7))), status.cached());
+    assertEquals(Optional.of(new ClusterStatus.CacheInfo(PI2, 7)), status.cached());
     assertEquals(
         ClusterStatus.State.RECONCILING,
         status.state(),
         "cached observations must not be reported as converged");
     assertEquals("no route", status.nodes().getLast().note());
     assertEquals(200, send("/v1/stacks").status());
-    TreeMap<String, String> own = new TreeMap<>(Map.of("own", "yes"));
+    TreeMap<String, String> own = new TreeMap<>(Map.of("leader_only", "true"));
     assertEquals(
-        503, send("/v1/stacks", own).status(), "own=yes must not accept cached observations");
+        503,
+        send("/v1/stacks", own).status(),
+        "leader_only=true must not accept cached observations");
     assertEquals(
         List.of(
             ClusterStatus.ManagerState.REACHABLE,

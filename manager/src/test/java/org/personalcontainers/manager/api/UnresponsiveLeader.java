@@ -7,6 +7,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.CachedObservations;
+import org.personalcontainers.manager.cluster.ManagerPeers;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -38,7 +41,7 @@ record UnresponsiveLeader(NodeName node, CompletableFuture<Thread> forwardingThr
   }
 
   @Override
-  public ServerResponse forward(NodeName to, ServerRequest request, String actor)
+  public ServerResponse forward(NodeName to, ServerRequest request, Caller caller)
       throws NotForwardedException {
     forwardingThread.complete(Thread.currentThread());
     try {

@@ -2,7 +2,6 @@ package org.personalcontainers.manager.join;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinKey;
@@ -97,6 +97,7 @@ class NodeAdmissionTest extends AdmissionFixture {
       Thread.onSpinWait();
     }
     assertEquals(pi4.key().fingerprint().value(), longPolling.pending().getFirst().fingerprint());
+    assertEquals(NodeList.Cause.JOIN_KEY_EXPIRED, longPolling.pending().getFirst().cause());
     assertEquals("the join key has expired", longPolling.pending().getFirst().reason());
     assertEquals(
         new NodeAdmission.Result.NoJoinRequest(),
@@ -263,11 +264,10 @@ class NodeAdmissionTest extends AdmissionFixture {
         admission.poll(JoinTestNode.of("pi4", 14).poll(KEY, clientProof)));
     assertEquals(List.of(), admission.pending());
     ForwardedJoin.Hello hello = new ForwardedJoin.Hello(pi4.hello(KEY), pi4.transcript());
-    assertEquals(serverProof, admission.challenge(hello));
+    assertEquals(Optional.of(serverProof), admission.challenge(hello));
     ForwardedJoin.Hello unknownHello =
         new ForwardedJoin.Hello(pi4.hello(unknown), pi4.transcript());
-    assertNotEquals(
-        pi4.transcript().proof(unknown, JoinSide.SERVER), admission.challenge(unknownHello));
+    assertEquals(Optional.empty(), admission.challenge(unknownHello));
     assertEquals(1, revision());
   }
 

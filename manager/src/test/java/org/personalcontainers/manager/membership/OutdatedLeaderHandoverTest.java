@@ -22,6 +22,7 @@ import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.reconciler.Stopwatch;
 import org.personalcontainers.manager.store.DocumentContent;
+import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.InMemoryRaftGroup;
@@ -60,7 +61,7 @@ final class OutdatedLeaderHandoverTest {
             FIRST,
             new FakeManagers(group),
             Stopwatch.NOOP,
-            (node, message) -> events.add(node + " " + message),
+            (_, subject, message) -> events.add(subject.name() + " " + message),
             events::add);
     handover = new OutdatedLeaderHandover(services, () -> now);
   }
@@ -97,13 +98,26 @@ final class OutdatedLeaderHandoverTest {
             new FakeManagers(group),
             Optional::empty,
             Stopwatch.NOOP,
-            (node, message) -> events.add(node + " " + message),
+            (_, subject, message) -> events.add(subject.name() + " " + message),
             events::add)) {
       eventually("the event is recorded", () -> !events.isEmpty());
     }
     assertFalse(isLeader());
     assertEquals(2, store.members().size());
     assertTrue(events.getFirst().startsWith("pi1 manager is too old"), events.toString());
+  }
+
+  @Test
+  void stepsDownWhenSchemaVersionIsNewer() {
+    joinSecond();
+    commit(CURRENT_FORMAT);
+    commit(
+        new DocumentWrite.Put(
+            new DocumentName("schema"),
+            DocumentWrite.ABSENT,
+            DocumentContent.of("{\"version\":999}")));
+    attempt();
+    assertFalse(isLeader());
   }
 
   @Test

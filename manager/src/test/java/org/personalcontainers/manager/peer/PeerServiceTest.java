@@ -22,18 +22,24 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.api.ClusterEvent;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.EventLog;
-import org.personalcontainers.manager.api.ManagerPeers;
-import org.personalcontainers.manager.api.PeerEvent;
+import org.personalcontainers.manager.api.ApiFixture;
+import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.encryption.DataEncryptionKey;
 import org.personalcontainers.manager.encryption.EncryptionKeyHolder;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
+import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.events.EventRecord;
 import org.personalcontainers.manager.peer.jgroups.JGroupsPeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerAddress;
 import org.personalcontainers.manager.peer.jgroups.PeerGroup;
 import org.personalcontainers.manager.peer.jgroups.PeerListener;
+import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificateRole;
@@ -61,6 +67,7 @@ class PeerServiceTest {
     private volatile ClusterTls tls;
     private volatile RevokedKeys revokedKeys = RevokedKeys.NONE;
     private PeerService.GroupConnector connector = PeerServiceTest::join;
+    private Optional<ReconcilePass> lastPass = Optional.empty();
     private Optional<PeerService> service = Optional.empty();
 
     TestManager(NodeName node) {
@@ -76,9 +83,9 @@ class PeerServiceTest {
               new PeerService.Dependencies(
                   eventLog,
                   keyHolder,
-                  Optional::empty,
+                  () -> lastPass,
                   (request, user) ->
-                      ServerResponse.text(200, node + " handled a request for " + user),
+                      ServerResponse.text(200, node + " handled a request for " + user.name()),
                   connector,
                   logs::add),
               () -> Optional.of(config()));
@@ -97,11 +104,11 @@ class PeerServiceTest {
     }
 
     boolean hasEvent(String text) {
-      return eventLog.newest(1_000).stream().map(PeerEvent::text).anyMatch(text::equals);
+      return eventLog.list().all().stream().map(ClusterEvent::message).anyMatch(text::equals);
     }
 
     boolean hasEventContaining(String text) {
-      return eventLog.newest(1_000).stream().anyMatch(event -> event.text().contains(text));
+      return eventLog.list().all().stream().anyMatch(event -> event.message().contains(text));
     }
   }
 
@@ -191,31 +198,33 @@ class PeerServiceTest {
   }
 
   @Test
-  void newPeerReceivesEarlierEvents() throws Exception {
+  void sendsEventsAndRequestsToPeer() throws Exception {
     TestManager one = new TestManager(PI1);
-    one.eventLog.recordLocal("old event");
     one.start();
     TestManager two = new TestManager(PI2);
     two.start();
     awaitConnected(one, two);
-    eventually("it has the old event", () -> two.hasEvent("old event"));
-    two.eventLog.recordLocal("new event");
-    eventually("its own event is broadcast", () -> one.hasEvent("new event"));
-    eventually(
-        "the view change is recorded on both", () -> two.hasEvent("connected managers: pi1, pi2"));
+    two.eventLog.recordLocal(EventType.DISK_ROLLBACK, "new event");
+    ClusterEvent event = two.eventLog.list().all().getLast();
+    two.service().sendEvents(PI1, List.of(new EventRecord(1, event)));
+    assertTrue(one.hasEvent(event.message()));
+    eventually("the view change is recorded", () -> one.hasEvent("connected managers: pi1, pi2"));
 
-    ServerResponse response = two.service().forward(PI1, get(), "anna");
+    ServerResponse response =
+        two.service().forward(PI1, get(), new Caller("anna", UserRole.ADMIN, "local"));
     assertEquals(
         "pi1 handled a request for anna", new String(response.body(), StandardCharsets.UTF_8));
     assertThrows(
         ManagerPeers.NotForwardedException.class,
-        () -> two.service().forward(new NodeName("pi7"), get(), "anna"));
+        () ->
+            two.service()
+                .forward(new NodeName("pi7"), get(), new Caller("anna", UserRole.ADMIN, "local")));
   }
 
   @Test
   void retriesLostStateRequest() {
     TestManager one = new TestManager(PI1);
-    one.eventLog.recordLocal("old event");
+    one.lastPass = ApiFixture.of("nothing-to-do").cluster().lastPass();
     one.start();
     eventually("it is alone", () -> one.service().connected().equals(Set.of(PI1)));
     TestManager two = new TestManager(PI2);
@@ -223,8 +232,8 @@ class PeerServiceTest {
         (self, config, listener) ->
             new LossyPeerGroup(join(self, config, listener), new AtomicBoolean());
     two.start();
-    eventually("it has the old event", () -> two.hasEvent("old event"));
-    assertTrue(logs.toString().contains("the request was lost"), logs::toString);
+    eventually("it has the observations", () -> two.service().cachedObservations().isPresent());
+    eventually("the loss is logged", () -> logs.toString().contains("the request was lost"));
   }
 
   @Test
@@ -239,7 +248,7 @@ class PeerServiceTest {
           () -> one.hasEventContaining("manager cannot connect to the other managers"));
       assertThrows(
           ManagerPeers.NotForwardedException.class,
-          () -> one.service().forward(PI2, get(), "anna"));
+          () -> one.service().forward(PI2, get(), new Caller("anna", UserRole.ADMIN, "local")));
     }
     TestManager two = new TestManager(PI2);
     two.start();

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,7 +29,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.acme.AcmeResponse;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -39,10 +42,9 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.agents.AgentConnector;
-import org.personalcontainers.manager.api.CachedObservations;
-import org.personalcontainers.manager.api.EventLog;
-import org.personalcontainers.manager.api.PeerEvent;
-import org.personalcontainers.manager.api.ReconcileRecorder;
+import org.personalcontainers.manager.cluster.CachedObservations;
+import org.personalcontainers.manager.cluster.ReconcileRecorder;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.preview.FreshNodes;
@@ -55,6 +57,8 @@ import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.store.atomix.RaftSettings;
+import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -66,6 +70,13 @@ import org.personalcontainers.transport.identity.RemotePeer;
 
 /** Runs three managers in one process, with real stores, real TLS and stub agents. */
 final class ClusterGrowthTest {
+  private static final RaftSettings.Timing FAST_ELECTIONS =
+      new RaftSettings.Timing(
+          Duration.ofSeconds(1),
+          Duration.ofMillis(330),
+          Duration.ofSeconds(1),
+          Duration.ofSeconds(8));
+
   private static final int NODES = 3;
   private static final NodeName PI1 = new NodeName("pi1");
 
@@ -89,16 +100,7 @@ final class ClusterGrowthTest {
     ClusterSpec spec = FreshNodes.spec(NODES);
     SortedMap<NodeName, NodeSpec> nodes = new TreeMap<>();
     spec.nodes().keySet().forEach(name -> nodes.put(name, NodeSpec.of(name, address(name))));
-    return new ClusterSpec(
-        spec.cluster(),
-        nodes,
-        spec.managers(),
-        spec.networks(),
-        spec.firewall(),
-        spec.storage(),
-        spec.failover(),
-        spec.ingress(),
-        spec.stacks());
+    return spec.withNodes(nodes);
   }
 
   /** Each node has its own loopback address. */
@@ -127,7 +129,7 @@ final class ClusterGrowthTest {
     ManagerIdentity identity = ManagerIdentity.loadOrCreate(node, paths.identityDirectory());
     ClusterLifecycle lifecycle =
         new ClusterLifecycle(
-            new RaftStoreFactory(paths, identity, (event, cause) -> {}, () -> {}),
+            new RaftStoreFactory(paths, identity, FAST_ELECTIONS, (event, cause) -> {}, () -> {}),
             identity,
             opened -> {
               stores.put(node, opened.store());
@@ -175,7 +177,7 @@ final class ClusterGrowthTest {
     return new ClusterRuntime.Remotes(
         new PeerDiscovery(peerPort),
         (request, user) ->
-            ServerResponse.text(200, node + " handled " + request.path() + " for " + user),
+            ServerResponse.text(200, node + " handled " + request.path() + " for " + user.name()),
         request -> new AcmeResponse.Inconclusive("no ACME server in this test"));
   }
 
@@ -245,19 +247,20 @@ final class ClusterGrowthTest {
   }
 
   private static boolean hasLeaderEvent(EventLog eventLog) {
-    return eventLog.newest(1000).stream()
-        .anyMatch(
-            event -> event.origin().equals(PI1) && event.text().contains("became leader in term"));
+    return !eventLog
+        .list(
+            0,
+            event ->
+                event.type() == EventType.LEADER_ELECTED
+                    && event.subject().equals(EventSubject.node(PI1)))
+        .events()
+        .isEmpty();
   }
 
   private void assertNoInvalidPlan() {
     for (EventLog eventLog : eventLogs.values()) {
       assertEquals(
-          List.of(),
-          eventLog.newest(1000).stream()
-              .map(PeerEvent::text)
-              .filter(text -> text.startsWith(EventList.INVALID_PLAN))
-              .toList());
+          List.of(), eventLog.list(0, event -> event.type() == EventType.INVALID_PLAN).all());
     }
   }
 
@@ -270,7 +273,8 @@ final class ClusterGrowthTest {
             new byte[0],
             new RemotePeer.LocalUser("anna", "pcctl"));
     return new String(
-        follower.peers().forward(PI1, request, "anna").body(), StandardCharsets.UTF_8);
+        follower.peers().forward(PI1, request, new Caller("anna", UserRole.ADMIN, "local")).body(),
+        StandardCharsets.UTF_8);
   }
 
   /** Adding a member again shows whether it is a voter. Only the leader can do that. */

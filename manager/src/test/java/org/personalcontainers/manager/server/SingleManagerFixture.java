@@ -10,10 +10,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.api.EventLog;
-import org.personalcontainers.manager.api.ReconcileRecorder;
+import org.personalcontainers.manager.cluster.ReconcileRecorder;
+import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.reconciler.Stopwatch;
+import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -22,6 +23,7 @@ final class SingleManagerFixture {
   static final NodeName PI1 = new NodeName("pi1");
   private static final AtomicInteger MANAGERS = new AtomicInteger();
 
+  private final EventLog eventLog = new EventLog(PI1, InstantSource.system());
   private final Path directory;
   private final IpAddress localAddress;
   private final ManagerPaths paths;
@@ -59,7 +61,8 @@ final class SingleManagerFixture {
   }
 
   RaftStoreFactory storeFactory(ManagerIdentity identity) throws IOException {
-    return new RaftStoreFactory(paths, identity, (message, cause) -> {}, () -> {});
+    return new RaftStoreFactory(
+        paths, identity, RaftSettings.Timing.DEFAULT, (message, cause) -> {}, () -> {});
   }
 
   /** Starts the manager from the data on disk. */
@@ -83,8 +86,11 @@ final class SingleManagerFixture {
             request -> new AcmeResponse.Inconclusive("no ACME server in this test")));
   }
 
-  private static ClusterRuntime.Observers observers() {
-    EventLog eventLog = new EventLog(PI1, InstantSource.system());
+  EventLog eventLog() {
+    return eventLog;
+  }
+
+  private ClusterRuntime.Observers observers() {
     ReconcileRecorder recorder = new ReconcileRecorder(eventLog);
     return new ClusterRuntime.Observers(
         recorder, new ReconcileCounters(recorder), Stopwatch.NOOP, eventLog, line -> {});

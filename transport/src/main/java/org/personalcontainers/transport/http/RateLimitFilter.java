@@ -3,7 +3,7 @@ package org.personalcontainers.transport.http;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.personalcontainers.transport.identity.RemotePeer;
+import java.util.function.Predicate;
 
 /**
  * Rate-limits unauthenticated requests, per address and in total, before they are parsed. Members
@@ -45,18 +45,17 @@ public final class RateLimitFilter {
     this.global = new TokenBucket(GLOBAL, nanos.getAsLong());
   }
 
-  /** Applies the rate limit to a handler. */
+  /** Applies the rate limit to all peers except nodes and local users. */
   public RequestHandler wrap(RequestHandler handler) {
-    return request -> {
-      Duration wait = isMember(request.peer()) ? Duration.ZERO : tryAcquire(request);
-      return wait.isZero() ? handler.handle(request) : reject(wait);
-    };
+    return wrap(handler, request -> request.peer().isNodeOrLocalUser());
   }
 
-  private static boolean isMember(RemotePeer peer) {
-    return switch (peer) {
-      case RemotePeer.Certified _, RemotePeer.LocalUser _ -> true;
-      case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> false;
+  /** Applies the rate limit to the requests that are not exempt. */
+  public RequestHandler wrap(RequestHandler handler, Predicate<ServerRequest> exempt) {
+    return request -> {
+      Duration wait = exempt.test(request) ? Duration.ZERO : tryAcquire(request);
+
+      return wait.isZero() ? handler.handle(request) : reject(wait);
     };
   }
 

@@ -27,6 +27,13 @@ public sealed interface RemotePeer {
   /** A peer that presented no certificate. */
   record Anonymous() implements RemotePeer {}
 
+  /** Excludes user and metrics certificates, which remain valid after their user is removed. */
+  default boolean isNodeOrLocalUser() {
+    return this instanceof LocalUser
+        || (this instanceof Certified peer
+            && (peer.role() == CertificateRole.MANAGER || peer.role() == CertificateRole.AGENT));
+  }
+
   /** Describes the peer for use in messages. */
   default String describe() {
     return switch (this) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,8 +23,11 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
+import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TestCluster;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
@@ -129,7 +133,12 @@ class TlsServerAbuseTest {
     int max = RateLimitFilter.PER_ADDRESS.burst();
     try (BoundedHttpServer server =
         BoundedHttpServer.tls(
-            ANY, tls, ServerLimits.forDaemon(), handshakes, _ -> ServerResponse.noContent())) {
+            ANY,
+            tls,
+            ServerLimits.forDaemon(),
+            RemotePeer::isNodeOrLocalUser,
+            handshakes,
+            _ -> ServerResponse.noContent())) {
       for (int i = 1; i <= max; i++) {
         int expected = i;
         startHandshake(server, ANY.getAddress());
@@ -159,6 +168,7 @@ class TlsServerAbuseTest {
                 ANY,
                 () -> agent,
                 ServerLimits.forDaemon(),
+                RemotePeer::isNodeOrLocalUser,
                 handshakes,
                 _ -> ServerResponse.noContent());
         Socket client = plain(server)) {
@@ -227,8 +237,10 @@ class TlsServerAbuseTest {
         clients.add(plain(server));
       }
       RawClient.eventually("six clients are connected", () -> server.connections() == 6);
+      long before = RefusalLog.PROCESS.count(RefusalLog.Reason.CONNECTION_LIMIT);
       try (Socket seventh = plain(server)) {
         assertTrue(isClosed(seventh));
+        assertTrue(RefusalLog.PROCESS.count(RefusalLog.Reason.CONNECTION_LIMIT) > before);
       }
       for (Socket socket : clients) {
         socket.close();
@@ -284,7 +296,46 @@ class TlsServerAbuseTest {
                 server.address(), () -> unauthenticated, new ExpectedPeer.AnyKey())) {
       assertEquals(200, client.call("POST", "/", new byte[1024], LONG).status());
       assertEquals(413, client.call("POST", "/", new byte[1025], LONG).status());
+      assertEquals(413, client.call("POST", "/", new byte[300 * 1024], LONG).status());
       assertStillServesMembers(server);
+    }
+  }
+
+  @Test
+  void userCertificateGetsNoMemberLimitsByDefault() throws IOException {
+    ClusterTls user = cluster.tls(CertificateRole.USER, "anna");
+    List<Socket> clients = new ArrayList<>();
+    try (BoundedHttpServer server = server(LONG, LONG)) {
+      for (int i = 0; i < 12; i++) {
+        Socket client = handshake(server, user, InetAddress.ofLiteral("127.0.0." + (7 + i % 2)));
+        clients.add(client);
+        // The response shows that the server has identified the peer.
+        client.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+        assertEquals('H', client.getInputStream().read());
+      }
+      assertStillServesMembers(server);
+      for (Socket socket : clients) {
+        socket.close();
+      }
+      assertEquals(413, post(server, user, 1025));
+    }
+  }
+
+  @Test
+  void asksPredicateWhetherPeerIsMember() throws IOException {
+    ServerLimits limits = ServerLimits.forDaemon();
+    ClusterTls user = cluster.tls(CertificateRole.USER, "anna");
+    try (BoundedHttpServer server =
+        BoundedHttpServer.tls(
+            ANY, () -> agent, limits, _ -> true, _ -> ServerResponse.noContent())) {
+      assertEquals(204, post(server, user, limits.unauthenticatedBodyBytes() + 1));
+    }
+  }
+
+  private static int post(BoundedHttpServer server, ClusterTls tls, int bytes) throws IOException {
+    try (BoundedHttpClient client =
+        BoundedHttpClient.tls(server.address(), () -> tls, new ExpectedPeer.AnyKey())) {
+      return client.call("POST", "/", new byte[bytes], LONG).status();
     }
   }
 
@@ -300,6 +351,33 @@ class TlsServerAbuseTest {
         assertTrue(failure.toString().contains("timed out after 400 ms"), failure.toString());
         assertTrue(System.nanoTime() - start >= SHORT.toNanos());
       }
+    }
+  }
+
+  @Test
+  void logsRefusalsWithAddress() throws IOException {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    RefusalLog.PROCESS.logTo(lines::add);
+    InetAddress from = InetAddress.ofLiteral("127.0.0.77");
+    RequestHandler deny = _ -> ServerResponse.error(ErrorCode.FORBIDDEN, "no");
+    try (BoundedHttpServer server =
+            BoundedHttpServer.tls(ANY, () -> agent, ServerLimits.forDaemon(), deny);
+        SSLSocket client = handshake(server, manager, from);
+        Socket plaintext = plain(server, from)) {
+      client
+          .getOutputStream()
+          .write("GET /a?secret=1 HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+      String expected =
+          "refused request from 127.0.0.77 (forbidden): port %d: manager pi2 sent GET /a"
+              .formatted(server.address().getPort());
+      RawClient.eventually("the request is logged", () -> lines.contains(expected));
+      long before = RefusalLog.PROCESS.count(RefusalLog.Reason.TLS_HANDSHAKE);
+      plaintext.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+      RawClient.eventually(
+          "the handshake is counted",
+          () -> RefusalLog.PROCESS.count(RefusalLog.Reason.TLS_HANDSHAKE) > before);
+    } finally {
+      RefusalLog.PROCESS.logTo(_ -> {});
     }
   }
 
