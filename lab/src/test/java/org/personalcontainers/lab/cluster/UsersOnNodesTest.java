@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +69,7 @@ class UsersOnNodesTest {
     assertTrue(events.contains("\"origin\": \"" + laptop.address() + "\""), events);
 
     TlsIdentity anna =
-        TlsIdentity.fromPem(
-            Files.readString(laptop.hostPath("/root/.config/pcctl/contexts/home/identity.pem")));
+        TlsIdentity.fromPem(laptop.shell("cat ~root/.config/pcctl/contexts/home/identity.pem"));
     assertRevokedBy("pcctl user rm anna --yes", anna, Map.of());
 
     succeed(pi1, "pcctl user add anna --role admin");
