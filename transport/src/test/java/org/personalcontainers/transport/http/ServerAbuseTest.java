@@ -79,10 +79,13 @@ class ServerAbuseTest {
     }
   }
 
+  /** At an early end of input, Jetty's 400 response races with its own close of the connection. */
   @Test
-  void ignoresTruncatedRequest() throws IOException {
-    assertEquals(0, status(POST + "Content-Length: 5\r\n\r\nabc"));
-    assertEquals(0, status(GET + "A: b"));
+  void doesNotHandleTruncatedRequest() throws IOException {
+    for (String truncated : List.of(POST + "Content-Length: 5\r\n\r\nabc", GET + "A: b")) {
+      int status = status(truncated);
+      assertTrue(status == 0 || status == 400, "expected no response or 400, got " + status);
+    }
     assertEquals(List.of(), handled);
   }
 
