@@ -88,6 +88,14 @@ public record StackRepository(
         .toList();
   }
 
+  /**
+   * Returns the stored revisions that the leader rolled back, newest first. They are evicted like
+   * other old revisions, and replaced if the same content is deployed again.
+   */
+  public List<StackRevision> rolledBack(StackName stack) {
+    return revisions(stack).stream().filter(old -> old.rollbackReason().isPresent()).toList();
+  }
+
   /** A revision that cannot be decoded is ignored. */
   private static Optional<StackRevision> read(StoredDocument document) {
     try {

@@ -35,6 +35,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  *     them with the current ones to detect changes
  * @param rollbackPosition the position in the rollback order if it is not the last: that of the
  *     revision it restores, or directly after the revision that ran last
+ * @param rollbackReason why the leader rolled this revision back; empty if it did not
  */
 public record StackRevision(
     int number,
@@ -47,7 +48,8 @@ public record StackRevision(
     Optional<SecretReferences> secrets,
     Optional<SortedMap<VariableName, VariableValue>> variables,
     SpecStackSettings specSettings,
-    Optional<Integer> rollbackPosition) {
+    Optional<Integer> rollbackPosition,
+    Optional<String> rollbackReason) {
   static final String KIND = "stack";
   private static final JsonCodec<StackRevision> CODEC = JsonCodec.stored(StackRevision.class);
 
@@ -79,6 +81,7 @@ public record StackRevision(
         secrets,
         variables,
         specSettings,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -144,7 +147,25 @@ public record StackRevision(
         secrets,
         variables,
         specSettings,
-        Optional.of(position));
+        Optional.of(position),
+        Optional.empty());
+  }
+
+  /** Returns a copy that records why the leader rolled this revision back. */
+  StackRevision rolledBack(String reason) {
+    return new StackRevision(
+        number,
+        at,
+        by,
+        file,
+        text,
+        stack,
+        services,
+        secrets,
+        variables,
+        specSettings,
+        rollbackPosition,
+        Optional.of(reason));
   }
 
   /**
