@@ -44,6 +44,7 @@ import org.personalcontainers.agent.server.AgentRouter;
 import org.personalcontainers.agent.server.FenceCheckFilter;
 import org.personalcontainers.agent.server.JoinTokenEndpoint;
 import org.personalcontainers.agent.server.ObservationEndpoint;
+import org.personalcontainers.agent.server.StackTaskEndpoint;
 import org.personalcontainers.agent.server.StepEndpoint;
 import org.personalcontainers.agent.server.StepRecorder;
 import org.personalcontainers.agent.status.HostConfigFingerprint;
@@ -301,6 +302,10 @@ final class Agent implements AutoCloseable {
             AgentAuthorizer.Permission.OBSERVE,
             "GET /v1/logs",
             new LogEndpoint(paths.dockerSocket(), largeResponseLock))
+        .route(
+            AgentAuthorizer.Permission.OBSERVE,
+            "GET /v1/tasks",
+            new StackTaskEndpoint(paths.dockerSocket(), largeResponseLock))
         .route(
             AgentAuthorizer.Permission.ROUTES,
             "GET /v1/routes",

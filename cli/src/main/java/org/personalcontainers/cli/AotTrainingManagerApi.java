@@ -86,7 +86,7 @@ final class AotTrainingManagerApi implements AutoCloseable {
       return JsonCodec.of(StackList.class).write(stacks());
     }
     if (path.endsWith("/source")) {
-      StackSource empty = new StackSource("", "", new TreeMap<>());
+      StackSource empty = new StackSource("", "", new TreeMap<>(), new TreeMap<>());
       return JsonCodec.of(StackSource.class).write(empty);
     }
     StackName name = new StackName(path.substring("/v1/stacks/".length()));

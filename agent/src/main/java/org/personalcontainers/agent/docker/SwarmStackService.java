@@ -66,7 +66,7 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
         SwarmNodeMapper.version(service));
   }
 
-  private static String withoutDigest(String image) {
+  static String withoutDigest(String image) {
     int digest = image.indexOf("@sha256");
     return digest < 0 ? image : image.substring(0, digest);
   }

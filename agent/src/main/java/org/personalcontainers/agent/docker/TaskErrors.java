@@ -49,6 +49,14 @@ final class TaskErrors {
         .or(() -> updateMessage(service));
   }
 
+  /** Returns the error of one task as one line. */
+  static Optional<String> of(JsonNode task) {
+    JsonNode status = task.path("Status");
+    return status.path("Err").asText().isEmpty()
+        ? Optional.empty()
+        : Optional.of(truncate(errorText(status) + unmetConstraints(task), ""));
+  }
+
   /** Pending tasks rank lower, because they may only be waiting for their predecessor to stop. */
   private static boolean hasRun(JsonNode task) {
     return !task.path("Status").path("State").asText().equals("pending");

@@ -243,6 +243,11 @@ public final class ApiEndpoints {
           .role(DEPLOYER)
           .parameters(STACK)
           .returns(StackSource.class);
+  public static final ApiEndpoint<NoBody, StackTasks> LIST_STACK_TASKS =
+      declare("GET", "/v1/stacks/{stack}/tasks", "List the tasks of a stack")
+          .role(VIEWER)
+          .parameters(STACK)
+          .returns(StackTasks.class);
   public static final ApiEndpoint<NoBody, StackLogs> GET_STACK_LOGS =
       declare("GET", "/v1/stacks/{stack}/logs", "Get container logs")
           .role(DEPLOYER)

@@ -1,6 +1,8 @@
 package org.personalcontainers.core.api;
 
 import java.util.SortedMap;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -11,11 +13,17 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param file the name of the compose file in error messages; empty if the stack is unmanaged
  * @param text the compose file as the user wrote it
  * @param settings the values of its variables, which do not depend on where it is deployed from
+ * @param overrides the replicas and images that were changed on the cluster and differ from {@code
+ *     text}; deploying a file resets them, so a client that edits {@code text} must include them
  */
 public record StackSource(
-    String file, String text, SortedMap<VariableName, VariableValue> settings) {
+    String file,
+    String text,
+    SortedMap<VariableName, VariableValue> settings,
+    SortedMap<ServiceName, ServiceOverride> overrides) {
   public StackSource {
     settings = SortedCopies.copy(settings);
+    overrides = SortedCopies.copy(overrides);
   }
 
   /** Omits the content, which may contain secrets. */

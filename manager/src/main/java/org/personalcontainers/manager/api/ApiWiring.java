@@ -14,6 +14,7 @@ import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Adapts node admission and the join key repository to the API's interfaces. */
@@ -27,6 +28,7 @@ public final class ApiWiring {
       NodeAdmission admission,
       JoinKeyRepository repository,
       StackLogSource logs,
+      StackTaskLookup.Source tasks,
       EventLog eventLog,
       ReconcileTracer tracer,
       InstantSource clock) {
@@ -37,6 +39,7 @@ public final class ApiWiring {
         new JoinKeysAdapter(repository),
         () -> ClusterCaRecords.clusterCa(cluster.documents()),
         logs,
+        tasks,
         eventLog,
         tracer,
         clock);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.cluster.ApiContext;
@@ -17,6 +18,7 @@ import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.manager.user.PasswordHasher;
@@ -47,6 +49,7 @@ public final class ManagerApi implements RequestHandler {
       JoinKeyService joinKeys,
       Supplier<Optional<ClusterCa>> ca,
       StackLogSource logs,
+      StackTaskLookup.Source tasks,
       EventLog eventLog,
       ReconcileTracer tracer,
       InstantSource clock) {}
@@ -71,6 +74,11 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
     routes.addAll(new StackEndpoints(context).all());
     routes.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
+    StackTaskLookup tasks = new StackTaskLookup(context, dependencies.tasks());
+    routes.add(
+        ApiRoute.of(
+            ApiEndpoints.LIST_STACK_TASKS,
+            request -> tasks.list(request.path(ApiParameters.STACK))));
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(new SecretEndpoints(context).all());
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());

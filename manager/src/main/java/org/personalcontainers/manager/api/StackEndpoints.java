@@ -3,6 +3,7 @@ package org.personalcontainers.manager.api;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +118,8 @@ record StackEndpoints(ApiContext context) {
     return new StackSource(
         revision.map(StackRevision::file).orElse(""),
         revision.map(StackRevision::text).orElse(""),
-        settings.byName());
+        settings.byName(),
+        revision.map(StackRevision::overrides).orElseGet(Collections::emptySortedMap));
   }
 
   /** Reveals only that a secret value is set. */

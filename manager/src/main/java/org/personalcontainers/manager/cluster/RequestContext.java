@@ -6,6 +6,21 @@ import org.personalcontainers.manager.user.Caller;
 
 /** The caller and the options of an API request, independent of HTTP. */
 public interface RequestContext {
+  /** Returns a context without parameters, for a change that the manager makes on its own. */
+  static RequestContext of(Caller caller) {
+    return new RequestContext() {
+      @Override
+      public Caller caller() {
+        return caller;
+      }
+
+      @Override
+      public <T> Optional<T> query(ApiParameter<T> parameter) {
+        return Optional.empty();
+      }
+    };
+  }
+
   Caller caller();
 
   /** Returns the value of a query parameter. */

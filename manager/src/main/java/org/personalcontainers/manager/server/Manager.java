@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.manager.agents.AgentConnector;
-import org.personalcontainers.manager.agents.AgentLogClient;
+import org.personalcontainers.manager.agents.AgentStackClient;
 import org.personalcontainers.manager.api.ApiWiring;
 import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
@@ -116,11 +116,19 @@ public final class Manager implements AutoCloseable {
     NodeAdmission admission =
         new NodeAdmission(lifecycle, keys, clock, System::nanoTime, ADMISSION_HOLD);
     admission.onEvent(eventLog);
-    AgentLogClient logs = new AgentLogClient(connector(self, paths));
+    AgentStackClient stacks = new AgentStackClient(connector(self, paths));
     ManagerApi api =
         new ManagerApi(
             ApiWiring.of(
-                self.node(), lifecycle, admission, keys, logs::read, eventLog, tracer, clock));
+                self.node(),
+                lifecycle,
+                admission,
+                keys,
+                stacks::logs,
+                stacks::tasks,
+                eventLog,
+                tracer,
+                clock));
     forwardedHandler.setDelegate(api::handleAs);
     RequestHandler leaderForwarder =
         cloneDetector.guard(

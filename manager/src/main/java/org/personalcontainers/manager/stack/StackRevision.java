@@ -1,6 +1,8 @@
 package org.personalcontainers.manager.stack;
 
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -8,15 +10,20 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.Attribution;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -36,6 +43,9 @@ import org.personalcontainers.manager.store.StoredDocument;
  * @param rollbackPosition the position in the rollback order if it is not the last: that of the
  *     revision it restores, or directly after the revision that ran last
  * @param rollbackReason why the leader rolled this revision back; empty if it did not
+ * @param cause why it was deployed, for the history, such as "deploy" or "scale web=3"
+ * @param overridden set if {@code stack} and {@code services} include changes that are not in
+ *     {@code text}
  */
 public record StackRevision(
     int number,
@@ -49,7 +59,9 @@ public record StackRevision(
     Optional<SortedMap<VariableName, VariableValue>> variables,
     SpecStackSettings specSettings,
     Optional<Integer> rollbackPosition,
-    Optional<String> rollbackReason) {
+    Optional<String> rollbackReason,
+    @StoredDefault("\"deploy\"") String cause,
+    Optional<Overridden> overridden) {
   static final String KIND = "stack";
   private static final JsonCodec<StackRevision> CODEC = JsonCodec.stored(StackRevision.class);
 
@@ -82,7 +94,78 @@ public record StackRevision(
         variables,
         specSettings,
         Optional.empty(),
+        Optional.empty(),
+        "deploy",
         Optional.empty());
+  }
+
+  /**
+   * The changes that were made on the cluster after the file was deployed.
+   *
+   * @param original the rendered file without the changes
+   */
+  public record Overridden(String original, SortedMap<ServiceName, ServiceOverride> services) {
+    public Overridden {
+      services = SortedCopies.copy(services);
+    }
+
+    /** Omits the file, which may contain secrets. */
+    @Override
+    public String toString() {
+      return "Overridden" + services;
+    }
+  }
+
+  /** Returns the changes to services that are not in the file. */
+  public SortedMap<ServiceName, ServiceOverride> overrides() {
+    return overridden.map(Overridden::services).orElseGet(Collections::emptySortedMap);
+  }
+
+  /** Returns the rendered file without overrides. */
+  String original() {
+    return overridden.map(Overridden::original).orElse(stack.compose());
+  }
+
+  /**
+   * Returns a new revision of the same file with exactly these overrides. Overrides that equal the
+   * file, or whose service does not exist, are dropped.
+   */
+  StackRevision withOverrides(
+      Map<ServiceName, ServiceOverride> overrides,
+      int nextNumber,
+      Attribution attribution,
+      String newCause) {
+    RenderedServices.Overridden result = parse(original()).override(overrides);
+    boolean plain = result.overrides().isEmpty();
+    return new StackRevision(
+        nextNumber,
+        attribution.at(),
+        attribution.by(),
+        file,
+        text,
+        new RenderedStack(plain ? original() : result.compose(), stack.configs(), stack.secrets()),
+        result.services(),
+        secrets,
+        variables,
+        specSettings,
+        Optional.empty(),
+        Optional.empty(),
+        newCause,
+        plain ? Optional.empty() : Optional.of(new Overridden(original(), result.overrides())));
+  }
+
+  /** Parses the services as they are deployed, including overrides. */
+  public RenderedServices renderedServices() {
+    return parse(stack.compose());
+  }
+
+  private static RenderedServices parse(String compose) {
+    return RenderedServices.parse(compose)
+        .orElseThrow(
+            () ->
+                ApiException.conflict(
+                    "this manager cannot read the stored compose file",
+                    "to deploy it again, run: pcctl stack deploy FILE"));
   }
 
   static StackRevision read(StoredDocument document) {
@@ -148,7 +231,27 @@ public record StackRevision(
         variables,
         specSettings,
         Optional.of(position),
-        Optional.empty());
+        Optional.empty(),
+        cause,
+        overridden);
+  }
+
+  public StackRevision withCause(String newCause) {
+    return new StackRevision(
+        number,
+        at,
+        by,
+        file,
+        text,
+        stack,
+        services,
+        secrets,
+        variables,
+        specSettings,
+        rollbackPosition,
+        rollbackReason,
+        newCause,
+        overridden);
   }
 
   /** Returns a copy that records why the leader rolled this revision back. */
@@ -165,7 +268,9 @@ public record StackRevision(
         variables,
         specSettings,
         rollbackPosition,
-        Optional.of(reason));
+        Optional.of(reason),
+        cause,
+        overridden);
   }
 
   /**

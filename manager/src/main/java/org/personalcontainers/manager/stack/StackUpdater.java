@@ -151,6 +151,11 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return hasDeployFailed(retention) ? retention.stillRunning() : Optional.empty();
   }
 
+  /** Returns the current revision, or the one that still runs if the current one failed. */
+  public Optional<StackRevision> effectiveRevision() {
+    return stillRunning().or(this::currentRevision);
+  }
+
   ApiException notManaged() {
     return lookup.observed().isEmpty() ? notFound() : deployedExternally();
   }
@@ -166,8 +171,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         "stack \"" + name + "\" not found", "to list stacks, run: pcctl stack ls");
   }
 
-  private DeployStackResult submit(
-      StackRevision revision, List<String> warnings, RequestContext apiRequest)
+  DeployStackResult submit(StackRevision revision, List<String> warnings, RequestContext apiRequest)
       throws InterruptedException {
     SecretReferences.Resolved resolved = resolveSecrets(StackRepository.of(context), revision);
     StackAuthorizer.of(context, apiRequest).checkContent(name, resolved.stack());
@@ -190,7 +194,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return currentRevision().map(before -> LineDiff.of(before.text(), revision.text())).orElse("");
   }
 
-  private Optional<StackRevision> currentRevision() {
+  Optional<StackRevision> currentRevision() {
     return lookup
         .currentContent()
         .flatMap(content -> StackRepository.of(context).current(name, content));

@@ -71,7 +71,7 @@ public record StackView(
   }
 
   /** Returns empty for a stack whose removal is complete. */
-  private Optional<StackList.Stack> of(StackName name) {
+  Optional<StackList.Stack> of(StackName name) {
     Optional<DesiredStack> desired = Optional.ofNullable(input.stacks().get(name));
     return switch (observedStacks()) {
       case Fact.Known<SortedMap<StackName, StackStatus>>(var stacks) ->

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
@@ -18,6 +19,7 @@ import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.KeyFingerprint;
@@ -36,6 +38,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private final ClusterCa ca = ClusterCa.create(new ClusterId("c1"));
   private volatile Instant now = Instant.now();
   private final EventLog eventLog = new EventLog(PI1, () -> now);
+  private volatile StackTaskLookup.Source tasks = (_, _) -> new StackTasks(List.of());
   private volatile StackLogSource logs =
       (node, target) -> {
         throw new IOException("no log source configured");
@@ -80,6 +83,10 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     logs = source;
   }
 
+  public void setTaskSource(StackTaskLookup.Source source) {
+    tasks = source;
+  }
+
   public void advanceClock(Duration duration) {
     now = now.plus(duration);
   }
@@ -99,6 +106,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             this,
             () -> Optional.of(ca),
             (node, target) -> logs.read(node, target),
+            (node, stack) -> tasks.read(node, stack),
             eventLog,
             tracer,
             clock));

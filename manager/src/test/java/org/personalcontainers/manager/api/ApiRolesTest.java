@@ -47,6 +47,7 @@ class ApiRolesTest {
       viewer GET /v1/nodes
       viewer GET /v1/nodes/{node}
       viewer GET /v1/stacks
+      viewer GET /v1/stacks/{stack}/tasks
       viewer GET /v1/certificates
       viewer GET /v1/secrets
       viewer PUT /v1/users/{user}/password

@@ -3,28 +3,39 @@ package org.personalcontainers.manager.agents;
 import java.io.IOException;
 import java.time.Duration;
 import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestTarget;
 
-/** Reads container logs through the agent on a swarm manager node. */
-public record AgentLogClient(AgentConnector connector) {
+/** Reads container logs and tasks through the agent on a swarm manager node. */
+public record AgentStackClient(AgentConnector connector) {
   /** Longer than the agent waits for a log line. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final int MAX_ERROR_LENGTH = 300;
-  private static final JsonCodec<StackLogs> CODEC = JsonCodec.large(StackLogs.class);
+  private static final JsonCodec<StackLogs> LOGS = JsonCodec.large(StackLogs.class);
+  private static final JsonCodec<StackTasks> TASKS = JsonCodec.large(StackTasks.class);
 
-  public StackLogs read(NodeSpec node, RequestTarget target) throws IOException {
+  public StackLogs logs(NodeSpec node, RequestTarget target) throws IOException {
+    return get(node, target, LOGS);
+  }
+
+  public StackTasks tasks(NodeSpec node, StackName stack) throws IOException {
+    return get(node, RequestTarget.of("/v1/tasks").with("stack", stack.value()), TASKS);
+  }
+
+  private <T> T get(NodeSpec node, RequestTarget target, JsonCodec<T> codec) throws IOException {
     try (BoundedHttpClient agent = connector.connect(node)) {
       ClientResponse response = agent.get(target.toString(), TIMEOUT);
       if (response.status() != 200) {
         throw new IOException(errorMessage(node, response));
       }
-      return CODEC.read(response.body());
+      return codec.read(response.body());
     } catch (DecodeException e) {
       throw new IOException("cannot decode the response from the agent on " + node.name(), e);
     }

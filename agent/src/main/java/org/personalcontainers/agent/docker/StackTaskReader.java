@@ -1,0 +1,107 @@
+package org.personalcontainers.agent.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.api.StackTasks.Task;
+import org.personalcontainers.core.api.StackTasks.TaskState;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
+
+/** Lists the tasks of a stack on all nodes. Works only on a swarm manager. */
+public record StackTaskReader(DockerApiClient api) {
+  private static final Comparator<Task> ORDER =
+      Comparator.comparing(Task::service)
+          .thenComparing(task -> task.slot().orElse(0))
+          .thenComparing(
+              task -> task.slot().isPresent() ? "" : task.node().map(NodeName::value).orElse(""))
+          .thenComparing(Task::createdAt, Comparator.reverseOrder());
+
+  /** The name of a swarm node, and whether swarm has lost contact with it. */
+  private record Host(Optional<NodeName> name, boolean isDown) {}
+
+  public StackTasks read(StackName stack) throws IOException {
+    Map<String, ServiceName> services = new HashMap<>();
+    api.forEach(
+            DockerApiClient.filtered(
+                "/services", "label", List.of(SwarmStackService.STACK_LABEL + "=" + stack)),
+            json ->
+                SwarmStackService.parse(json)
+                    .ifPresent(service -> services.put(service.id(), service.name())))
+        .orThrow();
+    if (services.isEmpty()) {
+      return new StackTasks(List.of());
+    }
+    Map<String, Host> hosts = new HashMap<>();
+    api.forEach("/nodes", node -> hosts.put(node.path("ID").asText(), host(node))).orThrow();
+    List<Task> tasks = new ArrayList<>();
+    api.forEach(
+            DockerApiClient.filtered(
+                TaskListReader.KIND, "service", new TreeSet<>(services.keySet())),
+            json ->
+                Optional.ofNullable(services.get(json.path("ServiceID").asText()))
+                    .ifPresent(service -> tasks.add(task(json, service, hosts))))
+        .orThrow();
+    tasks.sort(ORDER);
+    return new StackTasks(tasks);
+  }
+
+  private static Host host(JsonNode node) {
+    boolean isDown = node.path("Status").path("State").asText().equals("down");
+    String hostname = node.path("Description").path("Hostname").asText();
+    try {
+      return new Host(Optional.of(new NodeName(NodeName.withoutDomain(hostname))), isDown);
+    } catch (InvalidValueException e) {
+      return new Host(Optional.empty(), isDown);
+    }
+  }
+
+  /** Swarm reports the tasks of a dead node as running for a day. */
+  private static Task task(JsonNode json, ServiceName service, Map<String, Host> hosts) {
+    JsonNode status = json.path("Status");
+    Host host = hosts.getOrDefault(json.path("NodeID").asText(), new Host(Optional.empty(), false));
+    TaskState state = state(status.path("State"));
+    boolean isLost = host.isDown() && state == TaskState.RUNNING;
+    return new Task(
+        json.path("ID").asText(),
+        service,
+        Optional.of(json.path("Slot").asInt()).filter(slot -> slot > 0),
+        host.name(),
+        SwarmStackService.withoutDigest(
+            json.path("Spec").path("ContainerSpec").path("Image").asText()),
+        isLost ? TaskState.UNKNOWN : state,
+        state(json.path("DesiredState")),
+        time(json.path("CreatedAt")),
+        time(status.path("Timestamp")),
+        Optional.of(status.path("ContainerStatus").path("ContainerID").asText())
+            .filter(id -> !id.isEmpty()),
+        isLost ? Optional.of("the node is down") : TaskErrors.of(json));
+  }
+
+  private static TaskState state(JsonNode text) {
+    return Stream.of(TaskState.values())
+        .filter(state -> state.name().equalsIgnoreCase(text.asText()))
+        .findFirst()
+        .orElse(TaskState.UNKNOWN);
+  }
+
+  private static Instant time(JsonNode text) {
+    try {
+      return Instant.parse(text.asText());
+    } catch (DateTimeException e) {
+      return Instant.EPOCH;
+    }
+  }
+}

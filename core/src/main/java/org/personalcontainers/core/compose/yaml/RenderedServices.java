@@ -1,0 +1,158 @@
+package org.personalcontainers.core.compose.yaml;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.ServiceHashLabel;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServiceOverride;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.spec.tree.YamlNode;
+
+/** Reads and overrides the services of a rendered compose file. */
+public record RenderedServices(ComposeFile file) {
+  /** A container label, because swarm replaces the tasks of a service when one changes. */
+  public static final String RESTART_LABEL = "org.personalcontainers.restart";
+
+  /** Returns empty if this version cannot parse the file. */
+  public static Optional<RenderedServices> parse(String compose) {
+    return ComposeYaml.parse("-", compose, VariableValues.NONE)
+            instanceof ComposeParseResult.Parsed(ComposeFile file, _)
+        ? Optional.of(new RenderedServices(file))
+        : Optional.empty();
+  }
+
+  /**
+   * A rendered file with overrides.
+   *
+   * @param services the content hash of each service
+   * @param overrides the overrides that differ from the file
+   */
+  public record Overridden(
+      String compose,
+      SortedMap<ServiceName, ContentHash> services,
+      SortedMap<ServiceName, ServiceOverride> overrides) {
+    public Overridden {
+      services = SortedCopies.copy(services);
+      overrides = SortedCopies.copy(overrides);
+    }
+
+    /** Omits the file, which may contain secrets. */
+    @Override
+    public String toString() {
+      return "Overridden" + overrides;
+    }
+  }
+
+  /** Returns the service's mode, such as "replicated", "global" or "replicated-job". */
+  public String mode(ServiceName service) {
+    return deploySetting(service, "mode").orElse("replicated");
+  }
+
+  /** Returns empty unless the service's mode is "replicated". */
+  public Optional<Integer> replicas(ServiceName service) {
+    return mode(service).equals("replicated")
+        ? Optional.of(deploySetting(service, "replicas").orElse("1"))
+            .filter(count -> count.matches("[0-9]{1,9}"))
+            .map(Integer::valueOf)
+        : Optional.empty();
+  }
+
+  private Optional<String> deploySetting(ServiceName service, String key) {
+    return new ComposeNode(KeyPath.ROOT, file.document())
+        .descendant("services", service.value(), "deploy", key)
+        .flatMap(ComposeNode::text);
+  }
+
+  /** Applies the overrides. Other services keep their hash, so that they are not updated. */
+  public Overridden override(Map<ServiceName, ServiceOverride> overrides) {
+    SortedMap<ServiceName, ContentHash> hashes = new TreeMap<>();
+    SortedMap<ServiceName, ServiceOverride> effective = new TreeMap<>();
+    YamlNode.Mapping document = file.document();
+    for (ComposeService service : file.services().values()) {
+      ServiceName name = service.name();
+      ServiceOverride change =
+          effective(service, overrides.getOrDefault(name, ServiceOverride.NONE));
+      ContentHash hash = hash(service, change);
+      hashes.put(name, hash);
+      if (!change.equals(ServiceOverride.NONE)) {
+        effective.put(name, change);
+        document =
+            YamlTreeEdits.update(
+                document,
+                "services",
+                all -> YamlTreeEdits.update(all, name.value(), tree -> edit(tree, change, hash)));
+      }
+    }
+    return new Overridden(ComposePrinter.print(document), hashes, effective);
+  }
+
+  private ServiceOverride effective(ComposeService service, ServiceOverride change) {
+    return new ServiceOverride(
+        change
+            .replicas()
+            .filter(
+                count -> replicas(service.name()).filter(own -> !own.equals(count)).isPresent()),
+        change.image().filter(image -> !image.equals(service.image())),
+        change.restart());
+  }
+
+  private static ContentHash hash(ComposeService service, ServiceOverride change) {
+    String original = service.metadata().deployLabels().getOrDefault(ServiceHashLabel.NAME, "");
+    String all =
+        String.join(
+            "\n",
+            original,
+            change.replicas().map(String::valueOf).orElse(""),
+            change.image().orElse(""),
+            change.restart().map(String::valueOf).orElse(""));
+    return change.equals(ServiceOverride.NONE)
+        ? new ContentHash(original)
+        : ContentHash.of(all.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static YamlNode.Mapping edit(
+      YamlNode.Mapping service, ServiceOverride change, ContentHash hash) {
+    YamlNode.Mapping withImage =
+        change
+            .image()
+            .map(
+                image ->
+                    YamlTreeEdits.with(
+                        service, "image", YamlTreeEdits.text(service.position(), image)))
+            .orElse(service);
+    YamlNode.Mapping withRestart =
+        change
+            .restart()
+            .map(revision -> withLabel(withImage, RESTART_LABEL, "revision-" + revision))
+            .orElse(withImage);
+    return YamlTreeEdits.update(
+        withRestart,
+        "deploy",
+        deploy ->
+            withLabel(
+                change.replicas().map(count -> withReplicas(deploy, count)).orElse(deploy),
+                ServiceHashLabel.NAME,
+                hash.value()));
+  }
+
+  private static YamlNode.Mapping withReplicas(YamlNode.Mapping deploy, int count) {
+    return YamlTreeEdits.with(
+        deploy,
+        "replicas",
+        new YamlNode.Scalar(deploy.position(), String.valueOf(count), YamlNode.Style.PLAIN));
+  }
+
+  private static YamlNode.Mapping withLabel(YamlNode.Mapping parent, String name, String value) {
+    return YamlTreeEdits.withSetting(
+        YamlTreeEdits.withoutSetting(parent, "labels", name), "labels", name, value);
+  }
+}
