@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.compose.BasicAuthLogin;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.manager.stack.StackRevision;
 
 /** Tests {@code pcctl app deploy --auth} against the real API. */
 final class AppAuthTest extends ShopStackFixture {
@@ -34,9 +36,12 @@ final class AppAuthTest extends ShopStackFixture {
   }
 
   private List<BasicAuthLogin> storedLogins(int number) {
-    String document = documentText("stack/shop/" + number);
-    String file = document.substring(document.indexOf("services:"));
-    return AppComposeFile.logins(file.translateEscapes());
+    byte[] document = documentText("stack/shop/" + number).getBytes(StandardCharsets.UTF_8);
+    return logins(JsonCodec.stored(StackRevision.class).read(document).text());
+  }
+
+  private static List<BasicAuthLogin> logins(String file) {
+    return AppComposeFile.parse(SHOP, file).orElseThrow().logins();
   }
 
   private static boolean matches(BasicAuthLogin login, String password) {
@@ -112,7 +117,7 @@ final class AppAuthTest extends ShopStackFixture {
         withoutAuth.err());
     assertEquals(ExitCode.SUCCESS, fixture.run("app", "update", "shop", ":2").code());
     assertTrue(matches(storedLogins(2).getFirst(), PASSWORD));
-    piped("", "--open");
+    piped("", "--open", "--yes");
     assertEquals(List.of(), storedLogins(3));
     piped("");
   }
@@ -120,7 +125,7 @@ final class AppAuthTest extends ShopStackFixture {
   @Test
   void showPrintsHashButNotPassword() {
     CliResult shown = piped(PASSWORD, "--auth=me", "--show");
-    assertTrue(matches(AppComposeFile.logins(shown.out()).getFirst(), PASSWORD));
+    assertTrue(matches(logins(shown.out()).getFirst(), PASSWORD));
     assertFalse(shown.out().contains(PASSWORD));
   }
 

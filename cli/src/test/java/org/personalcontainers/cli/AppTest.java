@@ -43,7 +43,8 @@ final class AppTest extends ShopStackFixture {
     assertTrue(second.err().contains("--name shop to change the existing one"), second.err());
     CliResult same = app("shop:2", "--domain=a.example.org", volume, "--no-wait");
     assertEquals(ExitCode.SUCCESS, same.code(), same.err());
-    CliResult explicit = app("shop:1", "--domain=b.example.org", "--name=shop", "--no-wait");
+    CliResult explicit =
+        app("shop:1", "--domain=b.example.org", "--name=shop", "--no-wait", "--yes");
     assertEquals(ExitCode.SUCCESS, explicit.code(), explicit.err());
   }
 
@@ -113,6 +114,8 @@ final class AppTest extends ShopStackFixture {
     "shop --domain a.example.org --route api, invalid URL path",
     "shop --domain a.example.org --health `, invalid URL path",
     "shop --internal --replicas -1, invalid number of replicas",
+    "shop --internal --memory 512, use a size with a unit",
+    "shop --internal --cpus half, invalid CPU limit",
     "shop --internal --env A, expected NAME=VALUE",
     "shop --internal --volume data:/data, expected HOST_PATH:CONTAINER_PATH (named volumes are not"
         + " supported)",

@@ -1,59 +1,117 @@
 package org.personalcontainers.cli.app;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.stack.ComposeInput;
 import org.personalcontainers.cli.stack.EnvFileLoader;
+import org.personalcontainers.cli.stack.StackChangeFlow;
+import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.ParseResult;
 
-/** Converts the command-line arguments into an {@link AppSpec}. */
+/**
+ * Applies the command-line options to an {@link AppSpec}. {@code app deploy} applies them to the
+ * defaults, and {@code app update} to the deployed app.
+ */
 final class AppArguments {
   private static final String[] NONE = {};
+  private static final int DEFAULT_PORT = 80;
+
+  /** The options that have no effect on an app without a domain. */
+  private static final List<String> WEB_OPTIONS =
+      List.of(
+          AppOptions.PORT,
+          AppOptions.ROUTE,
+          AppOptions.HEALTH,
+          AppOptions.AUTH,
+          AppOptions.AUTH_RM,
+          AppOptions.HSTS,
+          AppOptions.NO_HSTS);
 
   private final ParseResult args;
 
+  /** Read once, because an env file can be a pipe. */
+  private final VariableValues variables;
+
   AppArguments(ParseResult args) {
     this.args = args;
+    this.variables = readVariables();
+    checkNotBoth(AppOptions.INTERNAL, AppOptions.DOMAIN);
+    checkNotBoth(AppOptions.HSTS, AppOptions.NO_HSTS);
+  }
+
+  private void checkNotBoth(String one, String other) {
+    if (isSet(one) && isSet(other)) {
+      throw CliException.invalidInput(
+          "conflicting options: " + one + " and " + other + " cannot be used together");
+    }
   }
 
   /**
-   * Builds the app spec.
+   * Returns the app with the given image, and with the settings that the options name changed.
    *
-   * @param logins the basic authentication logins; ignored for an internal app
+   * @param logins the logins from {@code --auth}
    */
-  AppSpec app(List<BasicAuthLogin> logins) {
+  AppSpec applyTo(AppSpec app, String image, List<BasicAuthLogin> logins) {
     return parse(
         "invalid app",
-        image(),
-        image ->
+        image,
+        _ ->
             new AppSpec(
-                name(),
+                app.name(),
                 image,
-                web(logins),
-                environment(),
-                number(AppOptions.REPLICAS, 1),
-                mounts()));
+                web(app, logins),
+                environment(app.environment()),
+                number(AppOptions.REPLICAS, app.replicas()),
+                merge(
+                    app.mounts(), AppOptions.VOLUME_RM, mounts(), mount -> mount.target().value()),
+                new AppSpec.Limits(
+                    limit(AppOptions.MEMORY, app.limits().memory()),
+                    limit(AppOptions.CPUS, app.limits().cpus()))));
   }
 
-  private String image() {
-    return args.matchedPositionalValue(0, "");
+  /**
+   * Deploys the app, or prints its compose file with {@code --show}. Only new secret values are
+   * sent; the manager reuses the stored ones.
+   *
+   * @param resetWarning set if omitted options reset settings of the deployed app
+   */
+  ExitCode deploy(AppSpec app, Optional<String> resetWarning, CliConsole console) {
+    String text = AppComposeFile.render(app);
+    if (isSet(AppOptions.SHOW)) {
+      console.out().print(text);
+      return ExitCode.SUCCESS;
+    }
+    ComposeInput file =
+        ComposeInput.ofApp(
+            DeployedApp.SOURCE_PREFIX + app.image(), text.getBytes(StandardCharsets.UTF_8));
+    VariableValues secrets = app.environment().secretValues(variables);
+    return StackChangeFlow.deploy(app.name(), file, secrets, resetWarning, args, console);
   }
 
-  StackName name() {
-    String text = value(AppOptions.NAME).orElseGet(() -> imageBaseName(image()));
+  /** Returns the name from {@code --name}, or the name of the image. */
+  StackName name(String image) {
+    String text = value(AppOptions.NAME).orElseGet(() -> imageBaseName(image));
     return parse(AppOptions.NAME, text, StackName::new);
   }
 
@@ -76,61 +134,113 @@ final class AppArguments {
         .toList();
   }
 
-  private Optional<AppSpec.Web> web(List<BasicAuthLogin> logins) {
-    List<DomainName> domains = domains();
-    boolean internal = CliOptions.isSet(args, AppOptions.INTERNAL);
-    if (domains.isEmpty() == internal) {
-      return internal ? Optional.empty() : Optional.of(web(domains, logins));
+  private Optional<AppSpec.Web> web(AppSpec app, List<BasicAuthLogin> logins) {
+    if (isSet(AppOptions.INTERNAL)) {
+      return Optional.empty();
     }
-    throw CliException.invalidInput(
-        internal
-            ? "conflicting options: "
-                + AppOptions.INTERNAL
-                + " and "
-                + AppOptions.DOMAIN
-                + " cannot be used together"
-            : "either --domain or --internal is required\n"
-                + "Use --domain NAME, or --internal if only other services connect to the app.");
-  }
-
-  private AppSpec.Web web(List<DomainName> domains, List<BasicAuthLogin> logins) {
-    return parse(
-        AppOptions.PORT,
-        "",
-        _ ->
-            new AppSpec.Web(
-                domains,
-                number(AppOptions.PORT, 80),
-                path(AppOptions.ROUTE),
-                path(AppOptions.HEALTH),
+    Optional<AppSpec.Web> web = app.web();
+    List<DomainName> domains =
+        merge(
+            web.map(AppSpec.Web::domains).orElse(List.of()),
+            AppOptions.DOMAIN_RM,
+            domains(),
+            DomainName::value);
+    if (domains.isEmpty()) {
+      checkNeedsNoDomain(app);
+      return Optional.empty();
+    }
+    return Optional.of(
+        new AppSpec.Web(
+            domains,
+            number(AppOptions.PORT, web.map(AppSpec.Web::port).orElse(DEFAULT_PORT)),
+            path(AppOptions.ROUTE, web.flatMap(AppSpec.Web::route)),
+            path(AppOptions.HEALTH, web.flatMap(AppSpec.Web::health)),
+            merge(
+                isSet(AppOptions.OPEN) ? List.of() : app.logins(),
+                AppOptions.AUTH_RM,
                 logins,
-                hstsPolicy()));
+                BasicAuthLogin::user),
+            hsts(web.map(AppSpec.Web::hsts).orElse(AppSpec.Web.Hsts.ENABLED))));
   }
 
-  private AppSpec.Web.Hsts hstsPolicy() {
-    return CliOptions.isSet(args, AppOptions.NO_HSTS)
-        ? AppSpec.Web.Hsts.DISABLED
-        : AppSpec.Web.Hsts.ENABLED;
+  private void checkNeedsNoDomain(AppSpec app) {
+    if (app.web().isPresent()) {
+      throw CliException.invalidInput(
+          "cannot remove the last domain of app "
+              + app.name()
+              + "\nAdd another one with --domain NAME, or use --internal to remove all domains.");
+    }
+    Optional<String> option = WEB_OPTIONS.stream().filter(this::isSet).findFirst();
+    if (option.isPresent()) {
+      throw CliException.invalidInput(
+          "%s requires a domain, but app %s is internal\nAdd a domain with --domain NAME."
+              .formatted(option.get(), app.name()));
+    }
   }
 
-  private Optional<AppSpec.UrlPath> path(String option) {
-    return value(option).map(text -> parse(option, text, AppSpec.UrlPath::new));
+  private AppSpec.Web.Hsts hsts(AppSpec.Web.Hsts current) {
+    if (isSet(AppOptions.NO_HSTS)) {
+      return AppSpec.Web.Hsts.DISABLED;
+    }
+    return isSet(AppOptions.HSTS) ? AppSpec.Web.Hsts.ENABLED : current;
+  }
+
+  /** An empty value removes the path. */
+  private Optional<AppSpec.UrlPath> path(String option, Optional<AppSpec.UrlPath> current) {
+    return value(option)
+        .or(() -> current.map(AppSpec.UrlPath::value))
+        .filter(text -> !text.isEmpty())
+        .map(text -> parse(option, text, AppSpec.UrlPath::new));
+  }
+
+  /** As in Docker, 0 removes the limit. */
+  private Optional<String> limit(String option, Optional<String> current) {
+    return value(option).or(() -> current).filter(text -> !text.equals("0"));
+  }
+
+  /**
+   * Removes the items that the option names, then adds the given ones. An added item replaces the
+   * item with the same key.
+   */
+  private <T> List<T> merge(
+      List<T> current, String removeOption, List<T> added, Function<T, String> key) {
+    Map<String, T> items = new LinkedHashMap<>();
+    current.forEach(item -> items.put(key.apply(item), item));
+    for (String name : values(removeOption).distinct().toList()) {
+      if (items.remove(name) == null) {
+        throw notFound(removeOption, name, current.stream().map(key));
+      }
+    }
+    added.forEach(item -> items.put(key.apply(item), item));
+    return List.copyOf(items.values());
+  }
+
+  private static CliException notFound(String option, String name, Stream<String> existing) {
+    String names = existing.collect(Collectors.joining(", "));
+    return CliException.invalidInput(
+        "%s: the app does not have \"%s\"\n%s"
+            .formatted(option, name, names.isEmpty() ? "Omit " + option : "Use one of: " + names));
+  }
+
+  private AppSpec.Environment environment(AppSpec.Environment current) {
+    AppSpec.Environment environment = current;
+    for (String text : values(AppOptions.ENV_RM).toList()) {
+      VariableName name = parse(AppOptions.ENV_RM, text, VariableName::new);
+      if (!current.names().contains(name)) {
+        throw notFound(AppOptions.ENV_RM, text, current.names().stream().map(VariableName::value));
+      }
+      environment = environment.without(name);
+    }
+    return environment.with(variables);
   }
 
   /** Values from an env file are treated as secrets. */
-  private SortedMap<VariableName, VariableValue> environment() {
-    SortedMap<VariableName, VariableValue> variables = new TreeMap<>();
-    values(AppOptions.ENV_FILE)
-        .map(EnvFileLoader::read)
-        .forEach(
-            values ->
-                values
-                    .byName()
-                    .forEach(
-                        (name, value) ->
-                            variables.put(name, new VariableValue.Secret(value.reveal()))));
-    values(AppOptions.ENV).forEach(assignment -> assign(variables, assignment));
-    return variables;
+  private VariableValues readVariables() {
+    SortedMap<VariableName, VariableValue> all = new TreeMap<>();
+    values(AppOptions.ENV_FILE).map(EnvFileLoader::read).forEach(file -> all.putAll(file.byName()));
+    all.replaceAll((_, value) -> new VariableValue.Secret(value.reveal()));
+    values(AppOptions.ENV).forEach(assignment -> assign(all, assignment));
+    return new VariableValues(all);
   }
 
   private static void assign(SortedMap<VariableName, VariableValue> variables, String assignment) {
@@ -183,6 +293,10 @@ final class AppArguments {
       throw CliException.invalidInput(
           "invalid value for " + option + ": \"" + text + "\": expected a number");
     }
+  }
+
+  private boolean isSet(String option) {
+    return CliOptions.isSet(args, option);
   }
 
   private Optional<String> value(String option) {

@@ -4,8 +4,8 @@ import org.personalcontainers.cli.command.CliOptions;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The options of {@code pcctl app deploy}. They are separate from their parser so that the help
- * page does not load it.
+ * The options of {@code pcctl app deploy} and {@code pcctl app update}. They are separate from
+ * their parser so that the help page does not load it.
  */
 final class AppOptions {
   static final String NAME = "--name";
@@ -22,27 +22,55 @@ final class AppOptions {
   static final String OPEN = "--open";
   static final String NO_HSTS = "--no-hsts";
   static final String SHOW = "--show";
+  static final String MEMORY = "--memory";
+  static final String CPUS = "--cpus";
+  static final String HSTS = "--hsts";
+  static final String DOMAIN_RM = "--domain-rm";
+  static final String ENV_RM = "--env-rm";
+  static final String VOLUME_RM = "--volume-rm";
+  static final String AUTH_RM = "--auth-rm";
 
   private AppOptions() {}
 
-  static CommandSpec addTo(CommandSpec spec) {
+  static CommandSpec addDeployOptions(CommandSpec spec) {
+    return addShared(spec)
+        .addOption(CliOptions.value("NAME", "App name (default: the image name)", NAME));
+  }
+
+  static CommandSpec addUpdateOptions(CommandSpec spec) {
+    return addShared(spec)
+        .addOption(CliOptions.flag("Send the HSTS header again", HSTS))
+        .addOption(CliOptions.repeatable("NAME", "Remove a domain", DOMAIN_RM))
+        .addOption(CliOptions.repeatable("NAME", "Remove an environment variable", ENV_RM))
+        .addOption(
+            CliOptions.repeatable(
+                "TARGET", "Remove the mount at this container path; its data is kept", VOLUME_RM))
+        .addOption(
+            CliOptions.repeatable("USER", "Remove a user that was set with --auth", AUTH_RM));
+  }
+
+  private static CommandSpec addShared(CommandSpec spec) {
     return spec.addOption(
             CliOptions.repeatable(
                 "NAME", "Domain to serve the app on over HTTPS (repeatable)", DOMAIN))
         .addOption(CliOptions.flag("Make the app reachable only by other services", INTERNAL))
-        .addOption(
-            CliOptions.value("PORT", "Port that the container listens on (default: 80)", PORT))
+        .addOption(CliOptions.value("PORT", "Port that the container listens on", PORT))
         .addOption(CliOptions.value("PATH", "Route only this path prefix, such as /api", ROUTE))
         .addOption(
             CliOptions.value(
                 "PATH", "HTTP health check path; unhealthy containers receive no requests", HEALTH))
-        .addOption(CliOptions.value("N", "Number of replicas (default: 1)", REPLICAS))
-        .addOption(CliOptions.repeatable("NAME=VALUE", "Set an environment variable", ENV))
+        .addOption(CliOptions.value("N", "Number of replicas", REPLICAS))
+        .addOption(CliOptions.repeatable("NAME=VALUE", "Set an environment variable", "-e", ENV))
         .addOption(
             CliOptions.repeatable("FILE", "Read environment variables from a file", ENV_FILE))
         .addOption(
             CliOptions.repeatable(
-                "PATH:TARGET", "Mount a path under /opt/docker into the container", VOLUME))
+                "PATH:TARGET", "Mount a path under /opt/docker into the container", "-v", VOLUME))
+        .addOption(
+            CliOptions.value(
+                "SIZE", "Memory limit of each container, such as 256M; 0 for no limit", MEMORY))
+        .addOption(
+            CliOptions.value("N", "CPU limit of each container, such as 0.5; 0 for no limit", CPUS))
         .addOption(
             CliOptions.repeatable(
                 "USER",
@@ -51,7 +79,6 @@ final class AppOptions {
                 AUTH))
         .addOption(CliOptions.flag("Remove authentication that was set with --auth", OPEN))
         .addOption(CliOptions.flag("Do not send the HSTS header", NO_HSTS))
-        .addOption(CliOptions.value("NAME", "App name (default: the image name)", NAME))
         .addOption(CliOptions.flag("Print the generated compose file without deploying it", SHOW));
   }
 }

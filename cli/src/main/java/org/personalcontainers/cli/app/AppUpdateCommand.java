@@ -1,19 +1,14 @@
 package org.personalcontainers.cli.app;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.EndpointResolver;
+import java.util.Optional;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
-import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.stack.ComposeInput;
 import org.personalcontainers.cli.stack.StackChangeFlow;
-import org.personalcontainers.core.api.StackSource;
-import org.personalcontainers.core.app.AppComposeFile;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.app.AppSpec;
+import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -27,55 +22,43 @@ final class AppUpdateCommand implements CliCommand {
 
   @Override
   public String summary() {
-    return "Update the image of an app";
+    return "Change the image or settings of an app";
   }
 
   @Override
   public CommandSpec spec() {
-    return StackChangeFlow.helpPage(
+    CommandSpec spec =
+        StackChangeFlow.helpPage(
             this,
-            "pcctl app update APP IMAGE|:TAG|@DIGEST [OPTIONS]",
+            "pcctl app update APP [IMAGE|:TAG|@DIGEST] [OPTIONS]",
             List.of(
-                "All other settings are kept. If the update fails, it is rolled back and the reason"
-                    + " is shown."),
+                "Changes only what you name. All other settings are kept, including secret values."
+                    + " If the update fails, it is rolled back and the reason is shown.",
+                "",
+                "--domain, --env, --volume and --auth add a value or replace the one with the same"
+                    + " name or target. To remove a value, use the option that ends in -rm. To"
+                    + " remove --route or --health, pass an empty value."),
             List.of(
                 "pcctl app update podinfo :6.9.3",
-                "pcctl app update podinfo stefanprodan/podinfo:6.9.3 --dry-run"))
+                "pcctl app update podinfo --replicas 2 --memory 256M",
+                "pcctl app update podinfo -e LOG_LEVEL=debug --env-rm DEBUG",
+                "pcctl app update podinfo --domain new.example.org --domain-rm old.example.org",
+                "pcctl app update podinfo stefanprodan/podinfo:6.9.3 --dry-run"));
+    return AppOptions.addUpdateOptions(spec)
         .addPositional(CliOptions.positional(0, "1", "APP", "App name"))
         .addPositional(
             CliOptions.positional(
-                1, "1", "IMAGE", "Full image reference, or only a new :TAG or @DIGEST"));
+                1, "0..1", "IMAGE", "Full image reference, or only a new :TAG or @DIGEST"));
   }
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     StackName name = StackChangeFlow.parseName(args.matchedPositionalValue(0, ""));
-    StackSource source;
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      source = StackChangeFlow.fetchSource(client, name);
-    }
-    String image = resolveImage(args.matchedPositionalValue(1, ""), currentImage(name, source));
-    String text =
-        AppComposeFile.withImage(image, source.text()).orElseThrow(() -> notAnApp(name, source));
-    ComposeInput file = ComposeInput.ofApp("app " + image, text.getBytes(StandardCharsets.UTF_8));
-    return StackChangeFlow.deploy(name, file, VariableValues.NONE, args, console);
-  }
-
-  private static String currentImage(StackName name, StackSource source) {
-    if (source.file().isEmpty()) {
-      throw CliException.invalidInput("no such app: " + name + "\nTo list apps, run: pcctl app ls");
-    }
-    return AppComposeFile.image(source.text()).orElseThrow(() -> notAnApp(name, source));
-  }
-
-  private static CliException notAnApp(StackName name, StackSource source) {
-    return CliException.invalidInput(
-        "stack "
-            + name
-            + " is not an app: it was deployed from "
-            + source.file()
-            + "\nEdit that file, then run: pcctl stack deploy "
-            + source.file());
+    AppArguments arguments = new AppArguments(args);
+    AppSpec current = DeployedApp.fetch(name, args, console).require();
+    String image = resolveImage(args.matchedPositionalValue(1, current.image()), current.image());
+    List<BasicAuthLogin> logins = new BasicAuthResolver(args, console).logins(current.logins());
+    return arguments.deploy(arguments.applyTo(current, image, logins), Optional.empty(), console);
   }
 
   /**

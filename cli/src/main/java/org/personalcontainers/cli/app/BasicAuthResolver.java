@@ -22,36 +22,21 @@ import picocli.CommandLine.ParseResult;
 final class BasicAuthResolver {
   private static final String[] NONE = {};
 
-  private final DeployedApp deployed;
   private final ParseResult args;
   private final CliConsole console;
 
-  BasicAuthResolver(DeployedApp deployed, ParseResult args, CliConsole console) {
-    this.deployed = deployed;
+  BasicAuthResolver(ParseResult args, CliConsole console) {
     this.args = args;
     this.console = console;
   }
 
   /**
-   * Returns the logins. Omitting {@code --auth} never removes existing authentication. An unchanged
-   * password keeps its existing hash, because bcrypt produces a different hash each time.
+   * Returns the logins that the options specify. An unchanged password keeps its existing hash,
+   * because bcrypt produces a different hash each time.
    */
-  List<BasicAuthLogin> logins() {
+  List<BasicAuthLogin> logins(List<BasicAuthLogin> existing) {
     List<String> values = List.of(args.matchedOptionValue(AppOptions.AUTH, NONE));
-    boolean open = CliOptions.isSet(args, AppOptions.OPEN);
-    validate(values, open);
-    if (open || CliOptions.isSet(args, AppOptions.INTERNAL)) {
-      return List.of();
-    }
-    List<BasicAuthLogin> existing = deployed.logins();
-    if (values.isEmpty() && !existing.isEmpty()) {
-      throw CliException.invalidInput(
-          "app "
-              + deployed.name()
-              + " currently requires a password, but --auth is missing\nUse --auth "
-              + existing.getFirst().user()
-              + " to keep authentication, or --open to remove it.");
-    }
+    validate(values, CliOptions.isSet(args, AppOptions.OPEN));
     try {
       return values.stream().flatMap(value -> logins(value, existing)).toList();
     } catch (IllegalArgumentException invalid) {

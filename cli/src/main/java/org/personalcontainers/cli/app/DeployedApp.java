@@ -1,53 +1,72 @@
 package org.personalcontainers.cli.app;
 
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.stack.StackChangeFlow;
+import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.app.AppComposeFile;
+import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.compose.BasicAuthLogin;
+import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The currently deployed version of an app, if any. It is used to keep an omitted option from
- * silently removing something.
+ * The deployed stack with an app's name.
+ *
+ * @param file the name of its compose file; empty if there is no such stack
+ * @param app empty if there is no such stack, or if it was deployed from a compose file
  */
-final class DeployedApp {
-  /** Matches a domain or the host path of a volume. */
-  private static final Pattern DOMAIN_OR_PATH =
-      Pattern.compile("(?:Host\\(`|\n      - \")([^`:\"]+)");
+record DeployedApp(StackName name, String file, Optional<AppSpec> app) {
+  /** The prefix of the source file name of a stack that was generated from an app. */
+  static final String SOURCE_PREFIX = "app ";
 
-  private final StackName name;
-  private final String composeText;
-
-  private DeployedApp(StackName name, String composeText) {
-    this.name = name;
-    this.composeText = composeText;
+  static DeployedApp none(StackName name) {
+    return new DeployedApp(name, "", Optional.empty());
   }
 
-  /** Loads the deployed app. With {@code --show}, no cluster is contacted. */
-  static DeployedApp of(StackName name, ParseResult args, CliConsole console) {
-    if (CliOptions.isSet(args, AppOptions.SHOW)) {
-      return new DeployedApp(name, "");
-    }
+  static DeployedApp fetch(StackName name, ParseResult args, CliConsole console) {
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      return new DeployedApp(name, StackChangeFlow.fetchSource(client, name).text());
+      StackSource source = StackChangeFlow.fetchSource(client, name);
+      return new DeployedApp(
+          name,
+          source.file(),
+          source.file().startsWith(SOURCE_PREFIX)
+              ? AppComposeFile.parse(name, source.text())
+              : Optional.empty());
     }
   }
 
-  StackName name() {
-    return name;
+  /** Returns the app, or fails if there is none. */
+  AppSpec require() {
+    return app.orElseThrow(
+        () ->
+            CliException.invalidInput(
+                file.isEmpty()
+                    ? "no such app: " + name + "\nTo list apps, run: pcctl app ls"
+                    : "stack "
+                        + name
+                        + " is not an app: it was deployed from "
+                        + file
+                        + "\nEdit that file, then run: pcctl stack deploy "
+                        + file));
   }
 
   List<BasicAuthLogin> logins() {
-    return AppComposeFile.logins(composeText);
+    return app.map(AppSpec::logins).orElse(List.of());
+  }
+
+  /** Returns a line to append to a message, or nothing if the app does not exist. */
+  String updateHint() {
+    return app.isPresent()
+        ? "\nTo change some options and keep the others, run: pcctl app update " + name + " OPTIONS"
+        : "";
   }
 
   /**
@@ -55,7 +74,7 @@ final class DeployedApp {
    * to the image name, so it can collide by accident.
    */
   void checkNothingLost(List<String> retained) {
-    if (!composeText.isEmpty() && AppComposeFile.image(composeText).isEmpty()) {
+    if (!file.isEmpty() && app.isEmpty()) {
       throw CliException.invalidInput(
           "stack "
               + name
@@ -65,7 +84,13 @@ final class DeployedApp {
               + " to replace that stack.");
     }
     Stream<String> existing =
-        DOMAIN_OR_PATH.matcher(composeText).results().map(entry -> entry.group(1));
+        Stream.concat(
+            app.stream()
+                .flatMap(current -> current.mounts().stream())
+                .map(mount -> mount.source().value()),
+            app.flatMap(AppSpec::web).stream()
+                .flatMap(web -> web.domains().stream())
+                .map(DomainName::value));
     String lost =
         existing.filter(entry -> !retained.contains(entry)).collect(Collectors.joining(", "));
     if (!lost.isEmpty()) {
@@ -77,7 +102,8 @@ final class DeployedApp {
               + lost
               + "\nUse --name NAME to deploy a second app, or --name "
               + name
-              + " to change the existing one.");
+              + " to change the existing one."
+              + updateHint());
     }
   }
 }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Runs a change of one stack: previews it, shows it, asks for confirmation if services are removed,
+ * Runs a change of one stack: previews it, shows it, asks for confirmation if it removes something,
  * applies it and watches the result.
  *
  * @param app the app to check once it is running and to roll back if it is unhealthy; empty for
@@ -78,6 +78,10 @@ public record StackChangeFlow(
   }
 
   ExitCode execute(ApiCall<?, DeployStackResult> request) {
+    return execute(request, Optional.empty());
+  }
+
+  private ExitCode execute(ApiCall<?, DeployStackResult> request, Optional<String> resetWarning) {
     DeployStackResult preview = client.send(request.dryRun());
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     printNotices(preview);
@@ -87,10 +91,11 @@ public record StackChangeFlow(
     if (dryRun || format() == OutputFormat.TABLE) {
       show(preview);
     }
+    resetWarning.ifPresent(console::warn);
     if (dryRun) {
       return ExitCode.SUCCESS;
     }
-    return switch (confirmRemovals(preview)) {
+    return switch (confirmRemovals(preview, resetWarning.isPresent())) {
       case NO -> ExitCode.FAILURE;
       case YES -> awaitResult(sendChange(request));
     };
@@ -110,20 +115,13 @@ public record StackChangeFlow(
     return OutputFormat.of(args);
   }
 
-  /** Removing a service needs confirmation, because it may be in use. */
-  private ConfirmationPrompt.Choice confirmRemovals(DeployStackResult preview) {
-    List<String> removed =
-        preview.services().stream()
-            .filter(service -> service.kind() == DeployStackResult.Kind.REMOVE)
-            .map(service -> service.name().value())
-            .toList();
-    return removed.isEmpty()
-        ? ConfirmationPrompt.Choice.YES
-        : ConfirmationPrompt.confirm(
-            "Remove %s from stack %s in cluster %s?"
-                .formatted(String.join(", ", removed), name, client.cluster()),
-            args,
-            console);
+  private ConfirmationPrompt.Choice confirmRemovals(DeployStackResult preview, boolean resets) {
+    return StackPlanText.removalQuestion(preview, resets)
+        .map(
+            question ->
+                ConfirmationPrompt.confirm(
+                    question + " in cluster " + client.cluster() + "?", args, console))
+        .orElse(ConfirmationPrompt.Choice.YES);
   }
 
   private void printNotices(DeployStackResult preview) {
@@ -152,7 +150,7 @@ public record StackChangeFlow(
 
   private void show(DeployStackResult change) {
     new ResponseOutput<>(
-            JsonCodec.of(DeployStackResult.class), change, List.of(StackTables.changes(change)))
+            JsonCodec.of(DeployStackResult.class), change, StackPlanText.tables(change))
         .print(console.out(), format());
   }
 
@@ -232,6 +230,21 @@ public record StackChangeFlow(
       VariableValues values,
       ParseResult args,
       CliConsole console) {
+    return deploy(name, compose, values, Optional.empty(), args, console);
+  }
+
+  /**
+   * Deploys the compose file under the given name.
+   *
+   * @param resetWarning if set, it is printed after the plan, and the user must confirm the change
+   */
+  public static ExitCode deploy(
+      StackName name,
+      ComposeInput compose,
+      VariableValues values,
+      Optional<String> resetWarning,
+      ParseResult args,
+      CliConsole console) {
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       VariableValues stored = new VariableValues(fetchSource(client, name).settings());
       VariableValues resolved =
@@ -242,7 +255,7 @@ public record StackChangeFlow(
       Optional<ComposeFile> app = Optional.of(stack.file()).filter(_ -> compose.isApp());
       StackChangeFlow flow =
           new StackChangeFlow(client, args, console, name, goal, app, AppHealthCheck.DEFAULT);
-      ExitCode code = flow.execute(flow.deployRequest(stack));
+      ExitCode code = flow.execute(flow.deployRequest(stack), resetWarning);
       boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
       if (code == ExitCode.SUCCESS && flow.format() == OutputFormat.TABLE && !dryRun) {
         StackUrls.of(stack.file()).forEach(url -> console.out().print(url + "\n"));

@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import java.util.List;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.StackName;
 
@@ -41,7 +42,20 @@ public record DeployStackResult(
     return "DeployStackResult[" + stack + ", " + outcome + "]";
   }
 
-  public record Service(ServiceName name, Kind kind) {}
+  /**
+   * The change of one service.
+   *
+   * @param fields the settings that differ from the deployed service; empty for a new service
+   */
+  public record Service(ServiceName name, Kind kind, List<ServiceFieldChange> fields) {
+    public Service {
+      fields = List.copyOf(fields);
+    }
+
+    public Service(ServiceName name, Kind kind) {
+      this(name, kind, List.of());
+    }
+  }
 
   public enum Kind {
     CREATE,

@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
-import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 
 /**
@@ -25,7 +26,7 @@ public final class AppComposeFile {
   /** The network that connects the ingress to the services behind it. */
   public static final String NETWORK = "proxy_traefik";
 
-  private static final String SERVICE = "app";
+  static final String SERVICE = "app";
 
   /**
    * With start-first updates, swarm counts the old containers when it places the new ones and
@@ -36,10 +37,6 @@ public final class AppComposeFile {
   /** Matches the start of every generated file. */
   private static final Pattern IMAGE =
       Pattern.compile("(services:\n  " + SERVICE + ":\n    image: )([^\n]*)");
-
-  private static final Pattern LOGINS =
-      Pattern.compile(
-          "\n +traefik\\.[^\n]+" + Pattern.quote(TraefikMiddlewares.USERS) + ": \"([^\"\n]+)\"");
 
   private AppComposeFile() {}
 
@@ -57,15 +54,9 @@ public final class AppComposeFile {
     return line.lookingAt() ? Optional.of(line.group(2).replace("\"", "")) : Optional.empty();
   }
 
-  /**
-   * Returns the basic auth users of a generated file. An empty list means that no login is
-   * required.
-   */
-  public static List<BasicAuthLogin> logins(String file) {
-    Matcher line = LOGINS.matcher(file);
-    return image(file).isPresent() && line.find()
-        ? Stream.of(line.group(1).replace("$$", "$").split(",")).map(BasicAuthLogin::parse).toList()
-        : List.of();
+  /** Returns the app that a generated file describes, or empty if the file describes no app. */
+  public static Optional<AppSpec> parse(StackName name, String file) {
+    return new AppComposeFileParser(name, ComposeYaml.tree(file)).parse();
   }
 
   public static String render(AppSpec app) {
@@ -83,28 +74,33 @@ public final class AppComposeFile {
     if (app.replicas() > 1) {
       lines.add(STOP_FIRST);
     }
+    addLimits(lines, app.limits());
     app.web().ifPresent(web -> addLabels(lines, labels(app, web)));
     if (app.web().isPresent()) {
       lines.add("networks:");
       lines.add("  " + NETWORK + ": {external: true}");
     }
-    addSettings(lines, app.secrets().byName().keySet());
+    addSettings(lines, app.environment().secrets());
     return String.join("\n", lines) + "\n";
   }
 
   private static void addEnvironment(List<String> lines, AppSpec app) {
-    if (!app.environment().isEmpty()) {
+    SortedMap<VariableName, String> values = new TreeMap<>();
+    app.environment().plain().forEach((name, text) -> values.put(name, escape(text)));
+    app.environment().secrets().forEach(name -> values.put(name, "${" + name + "}"));
+    if (!values.isEmpty()) {
       lines.add("    environment:");
-      app.environment()
-          .forEach((name, value) -> lines.add("      " + name + ": " + renderValue(name, value)));
+      values.forEach((name, value) -> lines.add("      " + name + ": " + value));
     }
   }
 
-  private static String renderValue(VariableName name, VariableValue value) {
-    return switch (value) {
-      case VariableValue.Plain(String text) -> escape(text);
-      case VariableValue.Secret _ -> "${" + name + "}";
-    };
+  private static void addLimits(List<String> lines, AppSpec.Limits limits) {
+    if (!limits.equals(AppSpec.Limits.NONE)) {
+      lines.add("      resources:");
+      lines.add("        limits:");
+      limits.cpus().ifPresent(cpus -> lines.add("          cpus: " + escape(cpus)));
+      limits.memory().ifPresent(memory -> lines.add("          memory: " + escape(memory)));
+    }
   }
 
   /**

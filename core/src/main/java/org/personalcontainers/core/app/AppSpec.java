@@ -5,7 +5,9 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -20,23 +22,105 @@ import org.personalcontainers.core.spec.StackName;
  * An app: a stack that runs a single image.
  *
  * @param web how the ingress exposes it; empty if only other services can reach it
- * @param environment its environment variables; secret values are not written to the compose file
  */
 public record AppSpec(
     StackName name,
     String image,
     Optional<Web> web,
-    SortedMap<VariableName, VariableValue> environment,
+    Environment environment,
     int replicas,
-    List<BindMount> mounts) {
+    List<BindMount> mounts,
+    Limits limits) {
   private static final int MAX_REPLICAS = 1_000;
 
   public AppSpec {
-    environment = SortedCopies.copy(environment);
     mounts = List.copyOf(mounts);
     if (replicas < 0 || replicas > MAX_REPLICAS) {
       throw new InvalidValueException(
           "invalid number of replicas: " + replicas, "use a number from 0 to " + MAX_REPLICAS);
+    }
+  }
+
+  /** Returns an internal app with the default settings. */
+  public static AppSpec of(StackName name, String image) {
+    return new AppSpec(name, image, Optional.empty(), Environment.NONE, 1, List.of(), Limits.NONE);
+  }
+
+  /** Returns the basic auth users. An empty list means that no login is required. */
+  public List<BasicAuthLogin> logins() {
+    return web.map(Web::logins).orElse(List.of());
+  }
+
+  /**
+   * The environment variables.
+   *
+   * @param plain the values that are written to the compose file
+   * @param secrets the variables whose values are submitted separately and stored as settings
+   */
+  public record Environment(
+      SortedMap<VariableName, String> plain, SortedSet<VariableName> secrets) {
+    public static final Environment NONE = new Environment(new TreeMap<>(), new TreeSet<>());
+
+    public Environment {
+      plain = SortedCopies.copy(plain);
+      secrets = SortedCopies.copy(secrets);
+    }
+
+    public SortedSet<VariableName> names() {
+      SortedSet<VariableName> names = new TreeSet<>(secrets);
+      names.addAll(plain.keySet());
+      return names;
+    }
+
+    /** Adds or replaces variables. A secret variable stays secret. */
+    public Environment with(VariableValues values) {
+      SortedMap<VariableName, String> newPlain = new TreeMap<>(plain);
+      SortedSet<VariableName> newSecrets = new TreeSet<>(secrets);
+      values
+          .byName()
+          .forEach(
+              (name, value) -> {
+                switch (value) {
+                  case VariableValue.Plain(String text) -> newPlain.put(name, text);
+                  case VariableValue.Secret _ -> newSecrets.add(name);
+                }
+              });
+      newPlain.keySet().removeAll(newSecrets);
+      return new Environment(newPlain, newSecrets);
+    }
+
+    public Environment without(VariableName name) {
+      SortedMap<VariableName, String> newPlain = new TreeMap<>(plain);
+      SortedSet<VariableName> newSecrets = new TreeSet<>(secrets);
+      newPlain.remove(name);
+      newSecrets.remove(name);
+      return new Environment(newPlain, newSecrets);
+    }
+
+    /** Returns those of the values that must be submitted separately from the compose file. */
+    public VariableValues secretValues(VariableValues values) {
+      SortedMap<VariableName, VariableValue> selected = new TreeMap<>(values.byName());
+      selected.keySet().retainAll(secrets);
+      selected.replaceAll((_, value) -> new VariableValue.Secret(value.reveal()));
+      return new VariableValues(selected);
+    }
+  }
+
+  /** The resource limits of each container, in compose syntax. */
+  public record Limits(Optional<String> memory, Optional<String> cpus) {
+    public static final Limits NONE = new Limits(Optional.empty(), Optional.empty());
+
+    public Limits {
+      // Docker reads a size without a unit as bytes, which is too little for any container.
+      if (memory.isPresent() && !memory.get().matches("(?i)[0-9]{1,9}(\\.[0-9]{1,9})?[kmgt]i?b?")) {
+        throw new InvalidValueException(
+            "invalid memory limit " + quoted(memory.get()),
+            "use a size with a unit, such as 256M or 1G");
+      }
+      if (cpus.isPresent() && !cpus.get().matches("[0-9]{1,4}(\\.[0-9]{1,3})?")) {
+        throw new InvalidValueException(
+            "invalid CPU limit " + quoted(cpus.get()), "use a number of CPUs, such as 0.5 or 2");
+      }
     }
   }
 
@@ -95,11 +179,4 @@ public record AppSpec(
    * @param source a path on a shared volume, or a path local to each node
    */
   public record BindMount(HostPath source, HostPath target) {}
-
-  /** Returns the secret values, which are submitted separately from the compose file. */
-  public VariableValues secrets() {
-    SortedMap<VariableName, VariableValue> secrets = new TreeMap<>(environment);
-    secrets.values().removeIf(value -> !(value instanceof VariableValue.Secret));
-    return new VariableValues(secrets);
-  }
 }

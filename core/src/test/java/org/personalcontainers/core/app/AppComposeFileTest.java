@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,8 +41,9 @@ class AppComposeFileTest {
   }
 
   private static AppSpec app(Optional<Web> web, VariableValues values) {
-    SortedMap<VariableName, VariableValue> variables = values.byName();
-    return new AppSpec(NAME, "stefanprodan/podinfo:6.9.2", web, variables, 2, List.of());
+    AppSpec.Environment environment = AppSpec.Environment.NONE.with(values);
+    return new AppSpec(
+        NAME, "stefanprodan/podinfo:6.9.2", web, environment, 2, List.of(), AppSpec.Limits.NONE);
   }
 
   private static Web web(String... domains) {
@@ -56,8 +56,9 @@ class AppComposeFileTest {
         Hsts.ENABLED);
   }
 
-  private static ComposeFile parse(AppSpec app) {
-    return switch (ComposeYaml.parse("app", AppComposeFile.render(app), app.secrets())) {
+  private static ComposeFile parse(AppSpec app, VariableValues secrets) {
+    assertEquals(Optional.of(app), AppComposeFile.parse(NAME, AppComposeFile.render(app)));
+    return switch (ComposeYaml.parse("app", AppComposeFile.render(app), secrets)) {
       case ComposeParseResult.Parsed(var file, var notices) -> {
         assertEquals(List.of(), notices);
         yield file;
@@ -119,8 +120,11 @@ class AppComposeFileTest {
             Hsts.DISABLED);
     AppSpec.BindMount mount =
         new AppSpec.BindMount(new HostPath("/opt/docker/config/a"), new HostPath("/etc/a"));
-    AppSpec app = new AppSpec(NAME, "nginx", Optional.of(web), new TreeMap<>(), 1, List.of(mount));
-    ComposeFile file = parse(app);
+    AppSpec.Limits limits = new AppSpec.Limits(Optional.of("256M"), Optional.of("0.5"));
+    AppSpec app =
+        new AppSpec(
+            NAME, "nginx", Optional.of(web), AppSpec.Environment.NONE, 1, List.of(mount), limits);
+    ComposeFile file = parse(app, VariableValues.NONE);
     var labels = file.services().firstEntry().getValue().metadata().deployLabels();
     assertEquals(
         "(Host(`podinfo.example.org`) || Host(`www.example.org`)) && PathPrefix(`/api`)",
@@ -133,22 +137,22 @@ class AppComposeFileTest {
     assertEquals(
         "podinfo-auth,podinfo-retry", labels.get("traefik.http.routers.podinfo.middlewares"));
     assertEquals(1, file.services().firstEntry().getValue().resources().mounts().size());
-    assertEquals(LOGINS, AppComposeFile.logins(AppComposeFile.render(app)));
   }
 
   /** The container gets the value literally, without interpolation. */
   @ParameterizedTest
   @ValueSource(strings = {"$HOME", "${X:?no}", "a: b", "'\"", "- x", "true", "#", "é\n\t", ""})
   void passesEnvironmentValuesLiterally(String value) {
-    assertContainsValue(value, app(Optional.empty(), Map.of("A", value)));
+    assertContainsValue(value, VariableValues.plain(Map.of("A", value)));
     Map<VariableName, VariableValue> secret =
         Map.of(new VariableName("A"), new VariableValue.Secret(value));
-    assertContainsValue(value, app(Optional.empty(), new VariableValues(new TreeMap<>(secret))));
+    assertContainsValue(value, new VariableValues(new TreeMap<>(secret)));
   }
 
-  private static void assertContainsValue(String value, AppSpec app) {
+  private static void assertContainsValue(String value, VariableValues values) {
+    AppSpec app = app(Optional.empty(), values);
     String text = AppComposeFile.render(app);
-    String rendered = parse(app).document().toString();
+    String rendered = parse(app, app.environment().secretValues(values)).document().toString();
     assertTrue(rendered.contains("text=" + value + ","), text + rendered);
   }
 
@@ -197,7 +201,15 @@ class AppComposeFileTest {
                 Hsts.DISABLED));
     assertThrows(
         InvalidValueException.class,
-        () -> new AppSpec(NAME, "a", Optional.empty(), new TreeMap<>(), -1, List.of()));
+        () ->
+            new AppSpec(
+                NAME,
+                "a",
+                Optional.empty(),
+                AppSpec.Environment.NONE,
+                -1,
+                List.of(),
+                AppSpec.Limits.NONE));
   }
 
   @ParameterizedTest
@@ -218,11 +230,14 @@ class AppComposeFileTest {
   }
 
   @Test
-  void returnsNoLoginsIfNoneAreConfigured() {
-    assertEquals(
-        List.of(),
-        AppComposeFile.logins(
-            AppComposeFile.render(app(Optional.of(web("a.example.org")), Map.of()))));
-    assertEquals(List.of(), AppComposeFile.logins("services: {}"));
+  void readsBackAppWithDefaultOptions() {
+    AppSpec app = app(Optional.of(web("a.example.org")), Map.of());
+    assertEquals(Optional.of(app), AppComposeFile.parse(NAME, AppComposeFile.render(app)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "services: {}", "services: {app: {image: a, volumes: [/data]}}"})
+  void findsNoAppInOtherFiles(String text) {
+    assertEquals(Optional.empty(), AppComposeFile.parse(NAME, text));
   }
 }

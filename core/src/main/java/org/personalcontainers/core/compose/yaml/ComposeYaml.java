@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.DecodedText;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
+import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.SourceText;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
@@ -97,6 +98,15 @@ public final class ComposeYaml {
         YamlNode.Mapping tree = new YamlTreeReader(lines, context).read();
         yield settings(lines, tree, values, new ComposeDiagnostics(context, context)).settings();
       }
+    };
+  }
+
+  /** Returns the file as it was written, without interpolation. Errors are ignored. */
+  public static YamlNode tree(String text) {
+    ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
+    return switch (SourceText.of(text, context)) {
+      case SourceText.Invalid() -> new YamlNode.Invalid(new SourcePosition(1, 1));
+      case SourceText.Lines(var lines) -> new YamlTreeReader(lines, context).read();
     };
   }
 

@@ -1,0 +1,72 @@
+package org.personalcontainers.cli.stack;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.compose.ServiceFieldChange;
+import org.personalcontainers.core.spec.tree.YamlScalars;
+
+/** Formats the plan of a stack change and its confirmation prompt. */
+final class StackPlanText {
+  private StackPlanText() {}
+
+  /** Returns the table of services, followed by the changed settings of each service. */
+  static List<TextTable> tables(DeployStackResult plan) {
+    List<TextTable> tables = new ArrayList<>(List.of(StackTables.changes(plan)));
+    for (DeployStackResult.Service service : plan.services()) {
+      if (!service.fields().isEmpty()) {
+        List<List<String>> lines = new ArrayList<>();
+        lines.add(List.of("Changes to service " + service.name() + ":"));
+        service.fields().forEach(change -> lines.add(List.of("  " + line(change))));
+        tables.add(new TextTable(lines));
+      }
+    }
+    return tables;
+  }
+
+  private static String line(ServiceFieldChange change) {
+    String field = printable(change.field()) + ": ";
+    return switch (change.kind()) {
+      case ADD -> "+ " + field + value(change.after());
+      case CHANGE -> "~ " + field + value(change.before()) + " -> " + value(change.after());
+      case REMOVE -> "- " + field + value(change.before());
+    };
+  }
+
+  private static String value(Optional<String> value) {
+    return value.map(StackPlanText::printable).orElse("***");
+  }
+
+  private static String printable(String text) {
+    boolean plain = !text.isBlank() && text.chars().noneMatch(Character::isISOControl);
+    return plain ? text : YamlScalars.format(text);
+  }
+
+  /**
+   * Returns the start of the question to ask, or empty if the change removes nothing.
+   *
+   * @param resets whether the change resets settings to their defaults
+   */
+  static Optional<String> removalQuestion(DeployStackResult plan, boolean resets) {
+    List<String> removed = new ArrayList<>();
+    plan.services().stream()
+        .filter(service -> service.kind() == DeployStackResult.Kind.REMOVE)
+        .forEach(service -> removed.add(service.name().value()));
+    long settings =
+        plan.services().stream()
+            .flatMap(service -> service.fields().stream())
+            .filter(change -> change.kind() == ServiceFieldChange.Kind.REMOVE)
+            .count();
+    if (settings > 0) {
+      removed.add(settings + (settings == 1 ? " setting" : " settings"));
+    }
+    if (resets) {
+      return Optional.of("Reset the omitted options of app " + plan.stack());
+    }
+    return removed.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Remove " + String.join(", ", removed) + " from stack " + plan.stack());
+  }
+}

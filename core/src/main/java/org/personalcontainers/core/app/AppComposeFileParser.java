@@ -1,0 +1,128 @@
+package org.personalcontainers.core.app;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.personalcontainers.core.app.AppSpec.UrlPath;
+import org.personalcontainers.core.app.AppSpec.Web;
+import org.personalcontainers.core.compose.BasicAuthLogin;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.YamlNode;
+
+/** Reads an app back from the file that {@link AppComposeFile#render} generated. */
+record AppComposeFileParser(StackName name, YamlNode document) {
+  private static final Pattern HOST = Pattern.compile("Host\\(`([^`]+)`\\)");
+  private static final Pattern PATH_PREFIX = Pattern.compile("PathPrefix\\(`([^`]+)`\\)");
+
+  Optional<AppSpec> parse() {
+    try {
+      return text("image").map(this::app);
+    } catch (IllegalArgumentException notGenerated) {
+      return Optional.empty();
+    }
+  }
+
+  private AppSpec app(String image) {
+    return new AppSpec(
+        name,
+        image,
+        label("routers." + name + ".rule").map(this::web),
+        environment(),
+        text("deploy", "replicas").map(Integer::parseInt).orElse(1),
+        items("volumes").map(AppComposeFileParser::mount).toList(),
+        new AppSpec.Limits(
+            text("deploy", "resources", "limits", "memory"),
+            text("deploy", "resources", "limits", "cpus")));
+  }
+
+  private Web web(String rule) {
+    String loadBalancer = "services." + name + ".loadbalancer";
+    String middleware = "middlewares." + name;
+    return new Web(
+        HOST.matcher(rule).results().map(host -> new DomainName(host.group(1))).toList(),
+        Integer.parseInt(label(loadBalancer + ".server.port").orElse("")),
+        PATH_PREFIX.matcher(rule).results().findFirst().map(path -> new UrlPath(path.group(1))),
+        label(loadBalancer + ".healthcheck.path").map(UrlPath::new),
+        label(middleware + "-auth" + TraefikMiddlewares.USERS)
+            .map(users -> Stream.of(users.split(",")).map(BasicAuthLogin::parse).toList())
+            .orElse(List.of()),
+        label(middleware + "-hsts.headers.stsseconds").isPresent()
+            ? Web.Hsts.ENABLED
+            : Web.Hsts.DISABLED);
+  }
+
+  private AppSpec.Environment environment() {
+    Set<String> settings = keys(descendant(document, "x-settings"));
+    SortedMap<VariableName, String> plain = new TreeMap<>();
+    SortedSet<VariableName> secrets = new TreeSet<>();
+    for (String variable : keys(field("environment"))) {
+      if (settings.contains(variable)) {
+        secrets.add(new VariableName(variable));
+      } else {
+        plain.put(new VariableName(variable), text("environment", variable).orElse(""));
+      }
+    }
+    return new AppSpec.Environment(plain, secrets);
+  }
+
+  private static AppSpec.BindMount mount(String text) {
+    int colon = text.indexOf(':');
+    return new AppSpec.BindMount(
+        new HostPath(text.substring(0, Math.max(colon, 0))),
+        new HostPath(text.substring(colon + 1)));
+  }
+
+  private Optional<String> label(String suffix) {
+    return text("deploy", "labels", "traefik.http." + suffix);
+  }
+
+  private Optional<String> text(String... keys) {
+    return field(keys).flatMap(AppComposeFileParser::unescape);
+  }
+
+  private Stream<String> items(String key) {
+    return field(key).orElse(document) instanceof YamlNode.Sequence list
+        ? list.items().stream().flatMap(item -> unescape(item).stream())
+        : Stream.empty();
+  }
+
+  /** Follows a path of keys from the app's service. */
+  private Optional<YamlNode> field(String... keys) {
+    return descendant(document, "services", AppComposeFile.SERVICE)
+        .flatMap(service -> descendant(service, keys));
+  }
+
+  private static Optional<YamlNode> descendant(YamlNode root, String... keys) {
+    Optional<YamlNode> node = Optional.of(root);
+    for (String key : keys) {
+      node =
+          node.flatMap(
+              parent ->
+                  parent instanceof YamlNode.Mapping mapping
+                      ? mapping.entry(key).map(YamlNode.Entry::value)
+                      : Optional.empty());
+    }
+    return node;
+  }
+
+  private static Set<String> keys(Optional<YamlNode> node) {
+    return node.isPresent() && node.get() instanceof YamlNode.Mapping mapping
+        ? mapping.byKey().keySet()
+        : Set.of();
+  }
+
+  private static Optional<String> unescape(YamlNode node) {
+    return node instanceof YamlNode.Scalar scalar
+        ? Optional.of(scalar.text().replace("$$", "$"))
+        : Optional.empty();
+  }
+}
