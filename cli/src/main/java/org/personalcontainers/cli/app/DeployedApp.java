@@ -21,7 +21,8 @@ import picocli.CommandLine.ParseResult;
  * The deployed stack with an app's name.
  *
  * @param file the name of its compose file; empty if there is no such stack
- * @param app empty if there is no such stack, or if it was deployed from a compose file
+ * @param app includes a scale or an automatic image update; empty if there is no such stack, or if
+ *     it was deployed from a compose file
  */
 record DeployedApp(StackName name, String file, Optional<AppSpec> app) {
   /** The prefix of the source file name of a stack that was generated from an app. */
@@ -38,7 +39,7 @@ record DeployedApp(StackName name, String file, Optional<AppSpec> app) {
           name,
           source.file(),
           source.file().startsWith(SOURCE_PREFIX)
-              ? AppComposeFile.parse(name, source.text())
+              ? AppComposeFile.parse(name, source.text()).map(app -> app.with(source.overrides()))
               : Optional.empty());
     }
   }

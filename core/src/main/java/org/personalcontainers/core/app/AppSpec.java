@@ -3,12 +3,15 @@ package org.personalcontainers.core.app;
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.compose.BasicAuthLogin;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
@@ -44,6 +47,20 @@ public record AppSpec(
   /** Returns an internal app with the default settings. */
   public static AppSpec of(StackName name, String image) {
     return new AppSpec(name, image, Optional.empty(), Environment.NONE, 1, List.of(), Limits.NONE);
+  }
+
+  /** Returns the app with the changes that were made on the cluster, such as a scale. */
+  public AppSpec with(Map<ServiceName, ServiceOverride> overrides) {
+    ServiceOverride override =
+        overrides.getOrDefault(new ServiceName(AppComposeFile.SERVICE), ServiceOverride.NONE);
+    return new AppSpec(
+        name,
+        override.image().orElse(image),
+        web,
+        environment,
+        override.replicas().orElse(replicas),
+        mounts,
+        limits);
   }
 
   /** Returns the basic auth users. An empty list means that no login is required. */

@@ -7,10 +7,12 @@ import org.personalcontainers.core.spec.InvalidValueException;
 
 /** The name in <code>${...}</code>. It follows the rules for shell variable names. */
 public record VariableName(String value) implements Comparable<VariableName> {
+  /** A regular expression for the parts of a name that suggest a secret value. */
+  public static final String SECRET_WORDS = "PASS|SECRET|TOKEN|KEY|CREDENTIAL|AUTH";
+
   private static final int MAX_LENGTH = 255;
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
-  private static final Pattern SECRET =
-      Pattern.compile("PASS|SECRET|TOKEN|KEY|CREDENTIAL|AUTH", Pattern.CASE_INSENSITIVE);
+  private static final Pattern SECRET = Pattern.compile(SECRET_WORDS, Pattern.CASE_INSENSITIVE);
 
   public VariableName {
     if (value.length() > MAX_LENGTH) {
@@ -27,7 +29,12 @@ public record VariableName(String value) implements Comparable<VariableName> {
 
   /** Returns whether the name suggests a value that must not be logged. */
   public boolean isLikelySecret() {
-    return SECRET.matcher(value).find();
+    return looksSecret(value);
+  }
+
+  /** Like {@link #isLikelySecret}, for any name, such as that of a label. */
+  public static boolean looksSecret(String name) {
+    return SECRET.matcher(name).find();
   }
 
   /** Wraps the text as a secret or plain value, depending on this name. */

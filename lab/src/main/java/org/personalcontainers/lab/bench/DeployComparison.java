@@ -96,7 +96,7 @@ final class DeployComparison {
   }
 
   private void deployWithPcctl() {
-    run(PCCTL_DEPLOY + FILE + " --name ours");
+    run(PCCTL_DEPLOY + FILE + " --name ours --yes");
   }
 
   private void removeDockerStack() {

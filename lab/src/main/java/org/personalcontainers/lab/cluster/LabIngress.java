@@ -48,11 +48,22 @@ public final class LabIngress {
     run(node, concat(List.of("pcctl", "stack", "deploy", "core"), options));
   }
 
+  /** Replaces the app, and resets the options that are omitted. */
   public void deployApp(RealNode node, String... options) {
     run(
         node,
         concat(
-            List.of("pcctl", "app", "deploy", PODINFO, "--port", "9898", "--domain", DOMAIN),
+            List.of(
+                "pcctl",
+                "app",
+                "deploy",
+                PODINFO,
+                "--name=podinfo",
+                "--yes",
+                "--port",
+                "9898",
+                "--domain",
+                DOMAIN),
             options));
   }
 

@@ -114,7 +114,7 @@ class IngressOnNodesTest {
             TIMEOUT,
             "sh",
             "-c",
-            "pcctl stack deploy - --name podinfo <<'END'\n" + crashingStack() + "END");
+            "pcctl stack deploy - --name podinfo --yes <<'END'\n" + crashingStack() + "END");
     assertEquals(1, result.exitCode(), result.toString());
     assertTrue(result.err().contains("the update failed and was rolled back"), result.toString());
     probes.forEach(IngressOnNodesTest::assertNoFailures);

@@ -14,6 +14,8 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
@@ -177,7 +179,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     StackAuthorizer.of(context, apiRequest).checkContent(name, resolved.stack());
     DesiredStack.Running desired =
         lookup.desired(resolved).withSettings(revision.specSettings().content());
-    List<DeployStackResult.Service> services = lookup.changes(desired);
+    List<DeployStackResult.Service> services = withFields(lookup.changes(desired), revision);
     boolean same =
         lookup.running().filter(run -> isSame(run, desired)).isPresent() && services.isEmpty();
     if (same || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
@@ -188,6 +190,29 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     lookup.checkObserved();
     context.changeReadingStore(state -> proposal(state, revision, desired));
     return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, warnings);
+  }
+
+  /** Adds the settings that differ from the deployed revision, also if the stack is stopped. */
+  private List<DeployStackResult.Service> withFields(
+      List<DeployStackResult.Service> services, StackRevision revision) {
+    Optional<ServiceFieldDiff> diff =
+        effectiveRevision()
+            .flatMap(StackUpdater::version)
+            .flatMap(before -> version(revision).map(after -> new ServiceFieldDiff(before, after)));
+    return services.stream()
+        .map(
+            service ->
+                new DeployStackResult.Service(
+                    service.name(),
+                    service.kind(),
+                    diff.map(fields -> fields.of(service.name())).orElse(List.of())))
+        .toList();
+  }
+
+  private static Optional<ServiceFieldDiff.Version> version(StackRevision revision) {
+    return RenderedServices.parse(revision.stack().compose())
+        .map(
+            rendered -> new ServiceFieldDiff.Version(rendered, revision.text(), revision.values()));
   }
 
   private String diff(StackRevision revision) {

@@ -1,0 +1,178 @@
+package org.personalcontainers.core.compose.yaml;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.ServiceFieldChange;
+import org.personalcontainers.core.compose.ServiceFieldChange.Kind;
+import org.personalcontainers.core.compose.ServiceHashLabel;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.spec.tree.YamlNode;
+
+/**
+ * Compares the services of two rendered compose files field by field. The list and mapping syntax
+ * of a key compare as equal, and the order of a list is ignored except in commands.
+ */
+public record ServiceFieldDiff(Version before, Version after) {
+  private static final Set<String> ASSIGNMENTS =
+      Set.of("environment", "labels", "deploy.labels", "sysctls");
+  private static final Set<String> COMMANDS = Set.of("command", "entrypoint", "healthcheck.test");
+  private static final Set<String> ATTACHMENTS =
+      Set.of("ports", "volumes", "networks", "configs", "secrets");
+
+  /** Labels that the cluster manages. */
+  private static final Set<String> INTERNAL_FIELDS =
+      Set.of("deploy.labels." + ServiceHashLabel.NAME, "labels." + RenderedServices.RESTART_LABEL);
+
+  /** One version of a stack. */
+  public static final class Version {
+    private final ComposeNode document;
+    private final SecretFieldDetector secrets;
+
+    /**
+     * Creates a version.
+     *
+     * @param source the file as the user wrote it, which shows where the values came from
+     * @param values the variable values that the user supplied
+     */
+    public Version(RenderedServices rendered, String source, VariableValues values) {
+      this.document = new ComposeNode(KeyPath.ROOT, rendered.file().document());
+      this.secrets = new SecretFieldDetector(source, values);
+    }
+  }
+
+  /** Returns the changes sorted by field, or none unless both versions have the service. */
+  public List<ServiceFieldChange> of(ServiceName service) {
+    SortedMap<String, List<String>> oldFields = fields(before.document, service);
+    SortedMap<String, List<String>> newFields = fields(after.document, service);
+    if (oldFields.isEmpty() || newFields.isEmpty()) {
+      return List.of();
+    }
+    SortedSet<String> names = new TreeSet<>(oldFields.keySet());
+    names.addAll(newFields.keySet());
+    names.removeAll(INTERNAL_FIELDS);
+    List<ServiceFieldChange> changes = new ArrayList<>();
+    for (String name : names) {
+      List<String> oldValues = oldFields.getOrDefault(name, List.of());
+      List<String> newValues = newFields.getOrDefault(name, List.of());
+      List<String> removed = difference(oldValues, newValues);
+      List<String> added = difference(newValues, oldValues);
+      for (int i = 0; i < Math.max(removed.size(), added.size()); i++) {
+        changes.add(change(service, name, item(removed, i), item(added, i)));
+      }
+    }
+    return changes;
+  }
+
+  private static List<String> difference(List<String> values, List<String> others) {
+    Set<String> excluded = Set.copyOf(others);
+    return values.stream().filter(value -> !excluded.contains(value)).toList();
+  }
+
+  private static Optional<String> item(List<String> values, int index) {
+    return index < values.size() ? Optional.of(values.get(index)) : Optional.empty();
+  }
+
+  private ServiceFieldChange change(
+      ServiceName service, String field, Optional<String> oldValue, Optional<String> newValue) {
+    Kind kind = oldValue.isEmpty() ? Kind.ADD : newValue.isEmpty() ? Kind.REMOVE : Kind.CHANGE;
+    boolean masked =
+        oldValue.filter(value -> before.secrets.isSecret(service, field, value)).isPresent()
+            || newValue.filter(value -> after.secrets.isSecret(service, field, value)).isPresent();
+    return masked
+        ? new ServiceFieldChange(field, kind, Optional.empty(), Optional.empty(), true)
+        : new ServiceFieldChange(field, kind, oldValue, newValue, false);
+  }
+
+  /** Returns the values of each field. Only a list has several values. */
+  private static SortedMap<String, List<String>> fields(ComposeNode document, ServiceName service) {
+    SortedMap<String, List<String>> fields = new TreeMap<>();
+    document
+        .descendant("services", service.value())
+        .ifPresent(
+            node -> {
+              children(node).forEach(child -> collect(document, key(child), child, fields));
+              // Our default order depends on the mounts, so it can disappear as a side effect.
+              fields.putIfAbsent("deploy.update_config.order", List.of("stop-first"));
+            });
+    return fields;
+  }
+
+  private static void collect(
+      ComposeNode document, String field, ComposeNode node, SortedMap<String, List<String>> out) {
+    if (ASSIGNMENTS.contains(field)) {
+      ComposeLabels.of(Optional.of(node))
+          .forEach((name, value) -> add(out, field + "." + name, value));
+    } else if (COMMANDS.contains(field)) {
+      add(out, field, inline(node));
+    } else if (ATTACHMENTS.contains(field)) {
+      Stream.concat(node.items().stream(), children(node))
+          .forEach(item -> collectAttachment(document, field, item, out));
+    } else {
+      node.items().forEach(item -> add(out, field, inline(item)));
+      children(node).forEach(child -> collect(document, field + "." + key(child), child, out));
+    }
+  }
+
+  /**
+   * Identifies a port or mount by its target, and anything else by its name. The value includes the
+   * top-level definition, whose changes also update the service.
+   */
+  private static void collectAttachment(
+      ComposeNode document, String section, ComposeNode item, SortedMap<String, List<String>> out) {
+    boolean networkMapping = section.equals("networks") && item.scalar().isEmpty();
+    String text = networkMapping ? (key(item) + " " + inline(item)).strip() : inline(item);
+    List<String> parts = List.of(text.split(":", -1));
+    String source = networkMapping ? key(item) : text(item, "source").orElse(parts.getFirst());
+    String id =
+        switch (section) {
+          case "ports" -> text(item, "target").orElse(parts.getLast()).replaceFirst("/.*", "");
+          case "volumes" -> text(item, "target").orElse(parts.get(Math.min(1, parts.size() - 1)));
+          default -> source;
+        };
+    String definition =
+        document.descendant(section, source).stream()
+            .flatMap(ServiceFieldDiff::children)
+            .filter(child -> !key(child).equals("external"))
+            .map(child -> key(child) + "=" + inline(child))
+            .collect(Collectors.joining(" "));
+    add(
+        out,
+        section + "[" + id + "]",
+        definition.isEmpty() ? text : text + " (" + definition + ")");
+  }
+
+  private static void add(SortedMap<String, List<String>> fields, String field, String value) {
+    fields.computeIfAbsent(field, _ -> new ArrayList<>()).add(value);
+  }
+
+  /** Nothing is quoted or escaped, so that secret values can be found in the result. */
+  private static String inline(ComposeNode node) {
+    Stream<String> parts =
+        node.tree() instanceof YamlNode.Sequence
+            ? node.items().stream().map(ServiceFieldDiff::inline)
+            : children(node).map(child -> key(child) + "=" + inline(child));
+    return node.text().orElseGet(() -> parts.collect(Collectors.joining(" ")));
+  }
+
+  private static Optional<String> text(ComposeNode node, String key) {
+    return node.child(key).flatMap(ComposeNode::text);
+  }
+
+  private static Stream<ComposeNode> children(ComposeNode node) {
+    return node.entries().stream().flatMap(entry -> node.child(entry.key()).stream());
+  }
+
+  private static String key(ComposeNode child) {
+    return child.path().last();
+  }
+}
