@@ -27,6 +27,7 @@ import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
@@ -104,13 +105,17 @@ final class AotTrainingManagerApi implements AutoCloseable {
   }
 
   private static DeployStackResult change(StackName name) {
+    ServiceFieldChange field =
+        new ServiceFieldChange(
+            "image", ServiceFieldChange.Kind.CHANGE, Optional.of("a"), Optional.of("b"), false);
     return name.equals(RUNNING)
         ? new DeployStackResult(name, Outcome.UNCHANGED, CONTENT, List.of(), List.of())
         : new DeployStackResult(
             name,
             Outcome.CHANGED,
             CONTENT,
-            List.of(new DeployStackResult.Service(WEB, DeployStackResult.Kind.CREATE)),
+            List.of(
+                new DeployStackResult.Service(WEB, DeployStackResult.Kind.UPDATE, List.of(field))),
             List.of());
   }
 
