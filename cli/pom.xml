@@ -191,24 +191,6 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>completion</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>java</executable>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-cp</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>org.personalcontainers.cli.Main</argument>
-                <argument>completion</argument>
-              </arguments>
-              <outputFile>${deb}/files/completion</outputFile>
-            </configuration>
-          </execution>
-          <execution>
             <id>compressed-man-page</id>
             <phase>package</phase>
             <goals>
@@ -288,8 +270,18 @@
                   <type>file</type>
                 </data>
                 <data>
-                  <src>${deb}/files/completion</src>
+                  <src>${project.build.outputDirectory}/org/personalcontainers/cli/pcctl.bash</src>
                   <dst>/usr/share/bash-completion/completions/pcctl</dst>
+                  <type>file</type>
+                </data>
+                <data>
+                  <src>${project.build.outputDirectory}/org/personalcontainers/cli/pcctl.zsh</src>
+                  <dst>/usr/share/zsh/vendor-completions/_pcctl</dst>
+                  <type>file</type>
+                </data>
+                <data>
+                  <src>${project.build.outputDirectory}/org/personalcontainers/cli/pcctl.fish</src>
+                  <dst>/usr/share/fish/vendor_completions.d/pcctl.fish</dst>
                   <type>file</type>
                 </data>
                 <data>

@@ -51,6 +51,7 @@ import org.personalcontainers.agent.status.HostConfigFingerprint;
 import org.personalcontainers.agent.status.StatusCollector;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.TaskCountWatcher;
+import org.personalcontainers.agent.usage.UsageEndpoint;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.port.GlusterDaemon;
@@ -306,6 +307,10 @@ final class Agent implements AutoCloseable {
             AgentAuthorizer.Permission.OBSERVE,
             "GET /v1/tasks",
             new StackTaskEndpoint(paths.dockerSocket(), largeResponseLock))
+        .route(
+            AgentAuthorizer.Permission.OBSERVE,
+            "GET /v1/usage",
+            new UsageEndpoint(paths.root(), paths.dockerSocket()))
         .route(
             AgentAuthorizer.Permission.ROUTES,
             "GET /v1/routes",

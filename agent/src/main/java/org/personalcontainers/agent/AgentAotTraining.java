@@ -64,6 +64,9 @@ public final class AgentAotTraining {
     Files.writeString(root.resolve("etc/hosts"), "127.0.0.1 localhost\n");
     Files.copy(Path.of("/etc/group"), root.resolve("etc/group"));
     Files.writeString(root.resolve("proc/1/mountinfo"), "");
+    Files.writeString(root.resolve("proc/uptime"), "1.00 1.00\n");
+    Files.writeString(root.resolve("proc/stat"), "cpu 1 1 1 1 1\ncpu0 1 1 1 1 1\n");
+    Files.writeString(root.resolve("proc/meminfo"), "MemTotal: 1000000 kB\n");
     Files.writeString(root.resolve("etc/personal-containers/join.yml"), JOIN_FILE);
   }
 
@@ -83,6 +86,7 @@ public final class AgentAotTraining {
         BoundedHttpClient traefik =
             BoundedHttpClient.unix(paths.ingress().resolve("docker.sock"))) {
       client.get("/v1/node", TIMEOUT);
+      client.get("/v1/usage", TIMEOUT);
       traefik.get("/v1.44/services", TIMEOUT);
       try (BoundedHttpClient manager = admitAndConnect(client, agent.loopbackAddress())) {
         requireOk(manager.get("/v1/observation?epoch=1&term=1&revision=1", TIMEOUT));

@@ -29,6 +29,9 @@ final class CliAotTraining {
           "version --outptu json",
           "cluster --help",
           "node ls",
+          "top",
+          "__complete stack logs --",
+          "__complete node show pi",
           "node ls --help");
 
   private static final List<String> SPEC_COMMANDS =

@@ -2,8 +2,8 @@ package org.personalcontainers.cli;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.cli.app.AppCommands;
 import org.personalcontainers.cli.cert.CertCommands;
 import org.personalcontainers.cli.cluster.ClusterCommands;
@@ -44,6 +44,7 @@ final class CommandDispatcher {
         new TokenCommands(),
         new ContextCommands(),
         new EventsCommand(),
+        new TopCommand(),
         new CompletionCommand(),
         new VersionCommand());
   }
@@ -58,7 +59,8 @@ final class CommandDispatcher {
   }
 
   private ExitCode dispatch(List<String> rawArgs) {
-    List<String> args = rawArgs.equals(List.of("--version")) ? List.of("version") : rawArgs;
+    List<String> args =
+        rawArgs.equals(List.of("--version")) ? List.of("version") : helpLast(rawArgs);
     List<CommandTreeEntry> subcommands = subcommands();
     CommandListHelp help = CommandListHelp.ofRoot(subcommands);
     if (args.isEmpty()) {
@@ -68,13 +70,17 @@ final class CommandDispatcher {
       return print(help, console.out(), ExitCode.SUCCESS);
     }
     List<String> rest = args.subList(1, args.size());
-    CommandTreeEntry subcommand = find(args.getFirst(), "pcctl", subcommands);
+    if (args.getFirst().equals(ShellCompleter.COMMAND)) {
+      ShellCompleter.run(rest, console);
+      return ExitCode.SUCCESS;
+    }
+    CommandTreeEntry subcommand = require("pcctl", args, subcommands);
     // A pattern switch would make the JVM generate a class at every start, which the AOT cache
     // cannot store.
     if (subcommand instanceof CliCommand command) {
-      return new CommandInvocation("pcctl " + command.name(), command).run(rest, console);
+      return new CommandInvocation("pcctl " + args.getFirst(), command).run(rest, console);
     }
-    return dispatchGroup((CommandGroup) subcommand, rest);
+    return dispatchGroup((CommandGroup) subcommand, helpLast(rest));
   }
 
   private ExitCode dispatchGroup(CommandGroup group, List<String> args) {
@@ -85,9 +91,19 @@ final class CommandDispatcher {
       return print(CommandListHelp.of(group), console.out(), ExitCode.SUCCESS);
     }
     String path = "pcctl " + group.name();
-    CliCommand command = find(args.getFirst(), path, group.commands());
-    return new CommandInvocation(path + " " + command.name(), command)
+    return new CommandInvocation(
+            path + " " + args.getFirst(), require(path, args, group.commands()))
         .run(args.subList(1, args.size()), console);
+  }
+
+  /** Converts {@code help stack deploy} to {@code stack deploy --help}. */
+  private static List<String> helpLast(List<String> args) {
+    if (args.isEmpty() || !args.getFirst().equals("help")) {
+      return args;
+    }
+    List<String> converted = new ArrayList<>(args.subList(1, args.size()));
+    converted.add(Math.min(converted.size(), 2), "--help");
+    return converted;
   }
 
   private static boolean isHelpRequest(String argument) {
@@ -99,24 +115,37 @@ final class CommandDispatcher {
     return code;
   }
 
-  private static <W extends CommandTreeEntry> W find(
-      String name, String path, Collection<W> subcommands) {
-    for (W subcommand : subcommands) {
-      if (subcommand.name().equals(name)) {
-        return subcommand;
+  /** Finds a subcommand by its name or by Docker's name for it. */
+  static <W extends CommandTreeEntry> Optional<W> find(
+      String path, String name, List<W> subcommands) {
+    for (String candidate : List.of(name, DockerSyntax.commandName(path, name))) {
+      for (W subcommand : subcommands) {
+        if (subcommand.name().equals(candidate)) {
+          return Optional.of(subcommand);
+        }
       }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the subcommand that the first argument names. */
+  private static <W extends CommandTreeEntry> W require(
+      String path, List<String> args, List<W> subcommands) {
+    String name = args.getFirst();
+    Optional<W> found = find(path, name, subcommands);
+    if (found.isPresent()) {
+      return found.get();
     }
     List<String> known = new ArrayList<>(subcommands.stream().map(CommandTreeEntry::name).toList());
     known.addAll(List.of("--help", "--version"));
+    List<String> line = new ArrayList<>(List.of(path.split(" ", -1)));
+    line.addAll(args);
+    String advice =
+        DockerHints.forCommand(line.subList(1, line.size()))
+            .map(hint -> "\n" + hint)
+            .orElseGet(() -> CommandSuggestion.suffix(name, known));
     throw CliException.invalidInput(
-        "unknown command \""
-            + path
-            + " "
-            + name
-            + "\""
-            + CommandSuggestion.suffix(name, known)
-            + "\nFor usage, run: "
-            + path
-            + " --help");
+        "unknown command \"%s %s\"%s\nFor usage, run: %s --help"
+            .formatted(path, name, advice, path));
   }
 }

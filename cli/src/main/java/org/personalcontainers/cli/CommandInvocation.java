@@ -24,7 +24,7 @@ record CommandInvocation(String path, CliCommand command) {
     // Commands interpret arguments that start with @ themselves: an htpasswd file or an image
     // digest.
     CommandLine commandLine = new CommandLine(spec).setExpandAtFiles(false);
-    ParseResult args = parse(commandLine, rest);
+    ParseResult args = parse(commandLine, DockerSyntax.arguments(path, spec, rest, console));
     if (args.isUsageHelpRequested()) {
       commandLine.usage(console.out(), Ansi.OFF);
       return ExitCode.SUCCESS;
@@ -53,6 +53,10 @@ record CommandInvocation(String path, CliCommand command) {
   private static String describeUnmatched(String argument, CommandSpec spec) {
     Collection<String> known = spec.optionsMap().keySet();
     String prefix = argument.startsWith("-") ? "unknown option " : "unexpected argument ";
-    return prefix + "\"" + argument + "\"" + CommandSuggestion.suffix(argument, known);
+    String advice =
+        DockerHints.forOption(argument, spec)
+            .map(hint -> "\n" + hint)
+            .orElseGet(() -> CommandSuggestion.suffix(argument, known));
+    return prefix + "\"" + argument + "\"" + advice;
   }
 }

@@ -1,22 +1,23 @@
 package org.personalcontainers.cli;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
-import org.personalcontainers.cli.command.CommandGroup;
-import org.personalcontainers.cli.command.CommandTreeEntry;
+import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
-import picocli.AutoComplete;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/**
- * Implements {@code pcctl completion}. This is the only command that builds the specs of all other
- * commands.
- */
+/** {@code pcctl completion}. The scripts get their candidates from {@link ShellCompleter}. */
 final class CompletionCommand implements CliCommand {
+  static final List<String> SHELLS = List.of("bash", "zsh", "fish");
+
   @Override
   public String name() {
     return "completion";
@@ -24,46 +25,40 @@ final class CompletionCommand implements CliCommand {
 
   @Override
   public String summary() {
-    return "Generate the bash completion script";
+    return "Print the completion script for bash, zsh or fish";
   }
 
   @Override
   public CommandSpec spec() {
     return HelpPage.of(
-        this,
-        "pcctl completion",
-        List.of(
-            "The Debian package installs this script. Use this command when you run from a source"
-                + " checkout."),
-        List.of("source <(pcctl completion)"));
+            this,
+            "pcctl completion [bash|zsh|fish]",
+            List.of(
+                "The script completes commands and options, and the names of stacks, services,"
+                    + " nodes and other objects in the cluster.",
+                "The Debian package installs it for all three shells.",
+                "",
+                "Names are omitted if the cluster does not respond within 2 seconds. To change"
+                    + " this, set PCCTL_COMPLETION_TIMEOUT to a number of seconds."),
+            List.of(
+                "source <(pcctl completion bash)",
+                "source <(pcctl completion zsh)",
+                "pcctl completion fish | source"))
+        .addPositional(CliOptions.positional(0, "0..1", "SHELL", "bash (default), zsh or fish"));
   }
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    // The script is sourced, never executed, so the shebang line is removed.
-    console.out().print(AutoComplete.bash("pcctl", rootCommandLine()).replaceFirst("^#!.*\\R", ""));
+    String shell = args.matchedPositionalValue(0, "bash");
+    if (!SHELLS.contains(shell)) {
+      throw CliException.invalidInput(
+          "unsupported shell \"" + shell + "\": expected bash, zsh or fish");
+    }
+    try (InputStream script = CompletionCommand.class.getResourceAsStream("pcctl." + shell)) {
+      Objects.requireNonNull(script).transferTo(console.out());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return ExitCode.SUCCESS;
-  }
-
-  private static CommandLine rootCommandLine() {
-    CommandLine root = new CommandLine(CommandSpec.create().name("pcctl"));
-    CommandDispatcher.subcommands()
-        .forEach(subcommand -> root.addSubcommand(subcommand.name(), toCommandLine(subcommand)));
-    return root;
-  }
-
-  private static CommandLine toCommandLine(CommandTreeEntry subcommand) {
-    return switch (subcommand) {
-      case CliCommand command -> new CommandLine(command.spec());
-      case CommandGroup group -> toCommandLine(group);
-    };
-  }
-
-  private static CommandLine toCommandLine(CommandGroup group) {
-    CommandLine commandLine = new CommandLine(CommandSpec.create().name(group.name()));
-    group
-        .commands()
-        .forEach(command -> commandLine.addSubcommand(command.name(), toCommandLine(command)));
-    return commandLine;
   }
 }

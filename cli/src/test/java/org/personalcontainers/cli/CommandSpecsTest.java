@@ -50,6 +50,7 @@ final class CommandSpecsTest {
           "ps",
           "show",
           "status",
+          "top",
           "version");
 
   private static final Pattern COMMAND_LINE =

@@ -1,7 +1,6 @@
 package org.personalcontainers.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
@@ -34,16 +33,5 @@ final class VersionCommandTest {
   @Test
   void supportsVersionOption() {
     assertEquals(CliResult.run("version"), CliResult.run("--version"));
-  }
-
-  @Test
-  void completionListsCommandsAndOptions() {
-    String script = CliResult.run("completion").out();
-    assertTrue(script.contains("complete -F"), script);
-    assertTrue(
-        script.contains(
-            "cluster node network volume stack app secret cert user token context events"),
-        script);
-    assertTrue(script.contains("'--output'"), script);
   }
 }

@@ -68,7 +68,8 @@ public final class ManagerAotTraining {
         BoundedHttpClient client = BoundedHttpClient.unix(socket)) {
       bootstrap(client);
       agent.awaitStep(TIMEOUT);
-      for (String path : new String[] {"cluster", "spec", "status", "nodes", "history", "events"}) {
+      for (String path :
+          new String[] {"cluster", "spec", "status", "nodes", "history", "events", "usage"}) {
         callWithRetry(client, "GET", path, new byte[0]);
       }
       byte[] planRequest =

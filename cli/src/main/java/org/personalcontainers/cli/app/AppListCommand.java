@@ -55,7 +55,7 @@ final class AppListCommand implements CliCommand {
     }
   }
 
-  private static boolean isApp(StackList.Stack stack) {
+  static boolean isApp(StackList.Stack stack) {
     return stack.source().filter(source -> source.file().startsWith(SOURCE_PREFIX)).isPresent();
   }
 

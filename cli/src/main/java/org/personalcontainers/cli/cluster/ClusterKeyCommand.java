@@ -79,7 +79,7 @@ final class ClusterKeyCommand implements CliCommand {
     String action = args.matchedPositionalValue(0, "");
     return switch (action) {
       case "" -> create(args, console);
-      case "ls" -> list(args, console);
+      case "ls", "list" -> list(args, console);
       case "revoke" -> revoke(args.matchedPositionalValue(1, ""), args, console);
       default ->
           throw CliException.invalidInput(

@@ -15,8 +15,12 @@ public record TextTable(List<List<String>> rows) {
   }
 
   public void print(PrintStream out) {
+    lines().forEach(line -> out.print(line + "\n"));
+  }
+
+  public List<String> lines() {
     int[] widths = widths();
-    rows.forEach(row -> out.print(line(row, widths)));
+    return rows.stream().map(row -> line(row, widths)).toList();
   }
 
   private static String line(List<String> row, int[] widths) {
@@ -25,7 +29,7 @@ public record TextTable(List<List<String>> rows) {
       String cell = row.get(column);
       line.append(cell).append(" ".repeat(widths[column] + GAP - length(cell)));
     }
-    return line.append(row.getLast()).append('\n').toString();
+    return line.append(row.getLast()).toString();
   }
 
   private int[] widths() {

@@ -42,6 +42,7 @@ final class StackDeployCommand implements CliCommand {
             List.of(
                 "pcctl stack deploy core",
                 "pcctl stack deploy blog.yml",
+                "pcctl stack deploy -c docker-compose.yml blog",
                 "pcctl stack deploy . --name blog --set DOMAIN=blog.example.org",
                 "pcctl stack deploy blog.yml --dry-run",
                 "cat blog.yml | pcctl stack deploy - --name blog"));

@@ -99,6 +99,34 @@ public final class ApiEndpoints {
       declare("GET", "/v1/volumes", "List the volumes in the spec, with their bricks and mounts")
           .role(VIEWER)
           .returns(VolumeList.class);
+  public static final ApiEndpoint<NoBody, ClusterUsage> GET_USAGE =
+      declare(
+              "GET",
+              "/v1/usage",
+              "Get the current resource usage of nodes and services; the first request takes a"
+                  + " second")
+          .role(VIEWER)
+          .routing(Routing.LOCAL)
+          .returns(ClusterUsage.class);
+  public static final ApiEndpoint<NoBody, ClusterUsage.History> GET_NODE_USAGE =
+      declare(
+              "GET",
+              "/v1/usage/nodes/{node}",
+              "Get the resource usage of a node in the last 24 hours; starts when this manager"
+                  + " started")
+          .role(VIEWER)
+          .routing(Routing.LOCAL)
+          .parameters(NODE)
+          .returns(ClusterUsage.History.class);
+  public static final ApiEndpoint<NoBody, ClusterUsage.History> GET_SERVICE_USAGE =
+      declare(
+              "GET",
+              "/v1/usage/services/{service}",
+              "Get the resource usage of a service in the last 24 hours; empty if it did not run")
+          .role(VIEWER)
+          .routing(Routing.LOCAL)
+          .parameters(ApiParameters.SWARM_SERVICE)
+          .returns(ClusterUsage.History.class);
   public static final ApiEndpoint<NoBody, EventList> LIST_EVENTS =
       declare("GET", "/v1/events", "List events")
           .role(VIEWER)

@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
@@ -18,6 +19,12 @@ public final class ApiParameters {
   public static final ApiParameter<SecretName> SECRET =
       new ApiParameter<>(
           "secret", SecretName.class, "Secret name", "to list secrets, run: pcctl secret ls");
+  public static final ApiParameter<SwarmServiceName> SWARM_SERVICE =
+      new ApiParameter<>(
+          "service",
+          SwarmServiceName.class,
+          "Service name in the swarm: STACK_SERVICE",
+          "to list services, run: pcctl top");
   public static final ApiParameter<CertificateDomain> DOMAIN =
       new ApiParameter<>(
           "domain",

@@ -32,6 +32,7 @@ record PackageDependencies(String root) {
           Map.entry("agent.ingress", Set.of("agent.docker", "agent.jobs")),
           Map.entry("agent.join", Set.of()),
           Map.entry("agent.logs", Set.of("agent.docker")),
+          Map.entry("agent.usage", Set.of("agent.docker")),
           Map.entry("agent.status", Set.of()),
           Map.entry("agent.executor", Set.of()),
           Map.entry("agent.server", Set.of("agent.status", "agent.jobs")),
@@ -54,6 +55,7 @@ record PackageDependencies(String root) {
                   "manager.stack",
                   "manager.status",
                   "manager.store",
+                  "manager.usage",
                   "manager.user")),
           Map.entry(
               "manager.certificates",
@@ -93,6 +95,7 @@ record PackageDependencies(String root) {
                   "manager.stack",
                   "manager.store",
                   "manager.store.atomix",
+                  "manager.usage",
                   "manager.user")),
           Map.entry(
               "manager.membership",
@@ -146,6 +149,7 @@ record PackageDependencies(String root) {
                   "manager.preview",
                   "manager.reconciler",
                   "manager.store")),
+          Map.entry("manager.usage", Set.of()),
           Map.entry("manager.planner", Set.of()),
           Map.entry("manager.preview", Set.of("manager.planner")),
           Map.entry("manager.reconciler", Set.of("manager.store")),

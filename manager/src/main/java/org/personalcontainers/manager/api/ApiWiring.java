@@ -15,6 +15,7 @@ import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
+import org.personalcontainers.manager.usage.UsageMonitor;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Adapts node admission and the join key repository to the API's interfaces. */
@@ -30,6 +31,7 @@ public final class ApiWiring {
       StackLogSource logs,
       StackTaskLookup.Source tasks,
       EventLog eventLog,
+      UsageMonitor usage,
       ReconcileTracer tracer,
       InstantSource clock) {
     return new ManagerApi.Dependencies(
@@ -41,6 +43,7 @@ public final class ApiWiring {
         logs,
         tasks,
         eventLog,
+        usage,
         tracer,
         clock);
   }

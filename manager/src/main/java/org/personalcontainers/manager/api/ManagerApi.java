@@ -20,6 +20,7 @@ import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.usage.UsageMonitor;
 import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.manager.user.PasswordHasher;
 import org.personalcontainers.manager.user.TokenService;
@@ -51,6 +52,7 @@ public final class ManagerApi implements RequestHandler {
       StackLogSource logs,
       StackTaskLookup.Source tasks,
       EventLog eventLog,
+      UsageMonitor usage,
       ReconcileTracer tracer,
       InstantSource clock) {}
 
@@ -70,6 +72,7 @@ public final class ManagerApi implements RequestHandler {
     routes.add(new ApiRoute(ApiEndpoints.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
     routes.addAll(new StatusEndpoints(context, dependencies.tracer(), dependencies.self()).all());
     routes.addAll(new EventEndpoints(context).all());
+    routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new SpecEndpoints(context).all());
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
     routes.addAll(new StackEndpoints(context).all());

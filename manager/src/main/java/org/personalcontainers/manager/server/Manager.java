@@ -34,6 +34,8 @@ import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
+import org.personalcontainers.manager.usage.UsageMonitor;
+import org.personalcontainers.manager.usage.UsageSource;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -117,6 +119,7 @@ public final class Manager implements AutoCloseable {
         new NodeAdmission(lifecycle, keys, clock, System::nanoTime, ADMISSION_HOLD);
     admission.onEvent(eventLog);
     AgentStackClient stacks = new AgentStackClient(connector(self, paths));
+    UsageMonitor usage = usageMonitor(lifecycle, connector(self, paths));
     ManagerApi api =
         new ManagerApi(
             ApiWiring.of(
@@ -127,6 +130,7 @@ public final class Manager implements AutoCloseable {
                 stacks::logs,
                 stacks::tasks,
                 eventLog,
+                usage,
                 tracer,
                 clock));
     forwardedHandler.setDelegate(api::handleAs);
@@ -150,6 +154,7 @@ public final class Manager implements AutoCloseable {
     List<Thread> backgroundTasks =
         List.of(
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
+            Thread.startVirtualThread(usage::run),
             Thread.startVirtualThread(() -> startKeyLifetimes(keys)));
     return new Manager(lifecycle, socket, tlsServer, eventLog, backgroundTasks);
   }
@@ -182,6 +187,14 @@ public final class Manager implements AutoCloseable {
 
   private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {
     return AgentConnector.overTls(self::tls, paths.ports().agents());
+  }
+
+  private static UsageMonitor usageMonitor(ClusterLifecycle cluster, AgentConnector connector) {
+    return new UsageMonitor(
+        () -> cluster.state().map(state -> state.spec().nodes().values()).orElse(List.of()),
+        node -> new UsageSource.AgentSource(connector.connect(node)),
+        UsageMonitor.DEFAULT_WINDOW,
+        InstantSource.system());
   }
 
   private static BoundedHttpServer openSocket(ManagerPaths paths, RequestHandler router)

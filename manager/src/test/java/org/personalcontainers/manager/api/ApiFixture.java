@@ -7,7 +7,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.api.StackTasks;
@@ -20,6 +22,8 @@ import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
+import org.personalcontainers.manager.usage.FakeUsageSource;
+import org.personalcontainers.manager.usage.UsageMonitor;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.KeyFingerprint;
@@ -36,6 +40,8 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private final List<KeyFingerprint> confirmed = new ArrayList<>();
   private final List<JoinKeyId> revoked = new ArrayList<>();
   private final ClusterCa ca = ClusterCa.create(new ClusterId("c1"));
+  private final UsageMonitor usage;
+  private final Map<NodeName, FakeUsageSource> usageSources = new ConcurrentHashMap<>();
   private volatile Instant now = Instant.now();
   private final EventLog eventLog = new EventLog(PI1, () -> now);
   private volatile StackTaskLookup.Source tasks = (_, _) -> new StackTasks(List.of());
@@ -46,6 +52,12 @@ public final class ApiFixture implements Admissions, JoinKeyService {
 
   public ApiFixture(FakeClusterAccess cluster) {
     this.cluster = cluster;
+    this.usage =
+        new UsageMonitor(
+            () -> cluster.state().map(state -> state.spec().nodes().values()).orElse(List.of()),
+            node -> usageSource(node.name()),
+            Duration.ZERO,
+            () -> now);
   }
 
   /** Loads a golden plan folder. The path also works from sibling modules. */
@@ -87,6 +99,14 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     tasks = source;
   }
 
+  public UsageMonitor usage() {
+    return usage;
+  }
+
+  public FakeUsageSource usageSource(NodeName node) {
+    return usageSources.computeIfAbsent(node, _ -> new FakeUsageSource());
+  }
+
   public void advanceClock(Duration duration) {
     now = now.plus(duration);
   }
@@ -108,6 +128,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             (node, target) -> logs.read(node, target),
             (node, stack) -> tasks.read(node, stack),
             eventLog,
+            usage,
             tracer,
             clock));
   }

@@ -39,6 +39,9 @@ class ApiRolesTest {
       viewer GET /v1/approvals
       viewer GET /v1/networks
       viewer GET /v1/volumes
+      viewer GET /v1/usage
+      viewer GET /v1/usage/nodes/{node}
+      viewer GET /v1/usage/services/{service}
       viewer GET /v1/events
       viewer GET /v1/events/stream
       viewer GET /v1/trace

@@ -1,0 +1,156 @@
+package org.personalcontainers.cli;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.personalcontainers.cli.change.ProgressDisplay;
+import org.personalcontainers.cli.client.ApiClient;
+import org.personalcontainers.cli.client.ApiGetCommand;
+import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.TerminalSanitizer;
+import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ClusterUsage;
+import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.spec.NodeName;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code pcctl top}. */
+final class TopCommand implements ApiGetCommand<ClusterUsage> {
+  private static final String NO_STREAM = "--no-stream";
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
+  private static final double MIB = 1 << 20;
+  private static final double GIB = 1 << 30;
+
+  @Override
+  public String name() {
+    return "top";
+  }
+
+  @Override
+  public String summary() {
+    return "Show the live resource usage of nodes and services";
+  }
+
+  @Override
+  public CommandSpec spec() {
+    return ApiGetCommand.helpPage(
+            this,
+            "pcctl top [--no-stream] [--output FORMAT]",
+            List.of(
+                "On a terminal, the tables refresh every 2 seconds until you press Ctrl-C.",
+                "",
+                "For a node, 100% CPU means all of its cores. DISK is the disk that holds Docker's"
+                    + " data, and TEMP is the hottest sensor.",
+                "For a service, the values are sums over its containers, and 100% CPU means one"
+                    + " core, as in docker stats. The busiest service is first."),
+            List.of("pcctl top", "pcctl top --no-stream", "pcctl top --output json"))
+        .addOption(CliOptions.flag("Print one measurement and exit", NO_STREAM));
+  }
+
+  @Override
+  public ApiCall<NoBody, ClusterUsage> request(ParseResult args) {
+    return ApiEndpoints.GET_USAGE.call();
+  }
+
+  @Override
+  public ExitCode run(ParseResult args, CliConsole console) {
+    if (CliOptions.isSet(args, NO_STREAM)
+        || OutputFormat.of(args) != OutputFormat.TABLE
+        || !console.isTerminal()) {
+      return ApiGetCommand.super.run(args, console);
+    }
+    ProgressDisplay display = new ProgressDisplay(console, OutputFormat.TABLE);
+    try (ApiClient client = new EndpointResolver(console).manager(args)) {
+      while (!console.out().checkError() && !Thread.currentThread().isInterrupted()) {
+        display.show(screen(client.send(request(args)), console));
+        LockSupport.parkNanos(REFRESH_INTERVAL.toNanos());
+      }
+    }
+    return ExitCode.SUCCESS;
+  }
+
+  /** Omits the least busy services if the terminal is too small. The cursor needs one line. */
+  private static List<String> screen(ClusterUsage usage, CliConsole console) {
+    List<String> lines = new ArrayList<>(nodes(usage).lines());
+    lines.add("");
+    lines.addAll(services(usage).lines());
+    int height = Math.max(1, console.environment().terminalHeight().orElse(Integer.MAX_VALUE) - 1);
+    if (lines.size() > height) {
+      int hidden = lines.size() - height + 1;
+      lines.subList(height - 1, lines.size()).clear();
+      lines.add(hidden + " more lines; to see all, run: pcctl top " + NO_STREAM);
+    }
+    return lines;
+  }
+
+  @Override
+  public List<TextTable> tables(ClusterUsage usage) {
+    return List.of(nodes(usage), services(usage));
+  }
+
+  private static TextTable nodes(ClusterUsage usage) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("NODE", "CPU", "MEMORY", "DISK", "TEMP", "STATUS"));
+    for (ClusterUsage.Node node : usage.nodes()) {
+      String name = node.name().value();
+      String error = TerminalSanitizer.sanitize(node.error().orElse("").replace('\n', ' '));
+      rows.add(
+          node.usage()
+              .map(machine -> row(name, machine))
+              .orElse(List.of(name, "-", "-", "-", "-", "Unreachable: " + error)));
+    }
+    return new TextTable(rows);
+  }
+
+  private static List<String> row(String name, ClusterUsage.Machine machine) {
+    return List.of(
+        name,
+        format("%.0f%%", machine.cpuMillicores() / 10.0 / machine.cpus()),
+        usedOfTotal(machine.memoryUsedBytes(), machine.memoryTotalBytes()),
+        usedOfTotal(machine.diskUsedBytes(), machine.diskTotalBytes()),
+        machine.temperatureCelsius().map(celsius -> celsius + "°C").orElse("-"),
+        "Reachable");
+  }
+
+  private static String usedOfTotal(long used, long total) {
+    return format("%.1f", used / GIB) + format("/%.1f GiB", total / GIB);
+  }
+
+  private static TextTable services(ClusterUsage usage) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("SERVICE", "CPU", "MEMORY", "CONTAINERS", "NODES"));
+    usage.services().stream()
+        .sorted(Comparator.comparingLong(ClusterUsage.Service::cpuMillicores).reversed())
+        .forEach(
+            service ->
+                rows.add(
+                    List.of(
+                        service.name().value(),
+                        format("%.1f%%", service.cpuMillicores() / 10.0),
+                        size(service.memoryUsedBytes()),
+                        String.valueOf(service.containers()),
+                        service.nodes().stream()
+                            .map(NodeName::value)
+                            .collect(Collectors.joining(",")))));
+    return new TextTable(rows);
+  }
+
+  private static String size(long bytes) {
+    return bytes < GIB ? format("%.1f MiB", bytes / MIB) : format("%.2f GiB", bytes / GIB);
+  }
+
+  private static String format(String pattern, double value) {
+    return String.format(Locale.ROOT, pattern, value);
+  }
+}

@@ -1,0 +1,176 @@
+package org.personalcontainers.manager.usage;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.ClusterUsage;
+import org.personalcontainers.core.compose.SwarmServiceName;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+
+/**
+ * Measures the usage of all nodes: on request, and once a minute for the history. Every manager
+ * does this for itself, so a new leader already has the history. Thread-safe.
+ */
+public final class UsageMonitor {
+  /** The time over which CPU usage is measured if there is no recent reading. */
+  public static final Duration DEFAULT_WINDOW = Duration.ofSeconds(1);
+
+  /** Shorter than the agent's idle timeout, which saves a TLS handshake each time. */
+  private static final Duration RECORD_INTERVAL = Duration.ofMinutes(1);
+
+  /** An average over a longer time would not be current. */
+  private static final Duration MAX_CURRENT_WINDOW = Duration.ofSeconds(10);
+
+  /** Limits the history of services to 1.3 MB. */
+  static final int MAX_SERVICES = 500;
+
+  private final Supplier<Collection<NodeSpec>> nodes;
+  private final Function<NodeSpec, UsageSource> connector;
+  private final Duration window;
+  private final InstantSource clock;
+  private final Map<NodeName, MonitoredNode> monitored = new TreeMap<>();
+  private final Map<NodeName, UsageSeries> nodeHistory = new HashMap<>();
+
+  /** The service that ran most recently is last. */
+  private final SequencedMap<SwarmServiceName, UsageSeries> serviceHistory = new LinkedHashMap<>();
+
+  private record MonitoredNode(
+      NodeSpec spec, UsageSource source, UsageMeter current, UsageMeter history) {}
+
+  /**
+   * Creates a monitor.
+   *
+   * @param nodes the nodes of the cluster spec
+   */
+  public UsageMonitor(
+      Supplier<Collection<NodeSpec>> nodes,
+      Function<NodeSpec, UsageSource> connector,
+      Duration window,
+      InstantSource clock) {
+    this.nodes = nodes;
+    this.connector = connector;
+    this.window = window;
+    this.clock = clock;
+  }
+
+  /** Records the history until the thread is interrupted. */
+  public void run() {
+    try {
+      while (true) {
+        Thread.sleep(RECORD_INTERVAL);
+        record();
+      }
+    } catch (InterruptedException e) {
+      updateNodes(List.of());
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the current usage. Blocks for a few seconds at most. */
+  public ClusterUsage current() throws InterruptedException {
+    return measure(MonitoredNode::current);
+  }
+
+  /** Adds the usage since the previous call to the history. */
+  public void record() throws InterruptedException {
+    store(measure(MonitoredNode::history), clock.instant());
+  }
+
+  private synchronized void store(ClusterUsage usage, Instant now) {
+    for (ClusterUsage.Node node : usage.nodes()) {
+      UsageSeries series = nodeHistory.computeIfAbsent(node.name(), _ -> UsageSeries.forNode());
+      node.usage().ifPresent(machine -> series.add(now, machine));
+    }
+    nodeHistory.values().removeIf(series -> series.isExpired(now));
+    for (ClusterUsage.Service service : usage.services()) {
+      UsageSeries series =
+          Optional.ofNullable(serviceHistory.get(service.name()))
+              .orElseGet(UsageSeries::forService);
+      series.add(now, service);
+      serviceHistory.putLast(service.name(), series);
+    }
+    serviceHistory.values().removeIf(series -> series.isExpired(now));
+    while (serviceHistory.size() > MAX_SERVICES) {
+      serviceHistory.pollFirstEntry();
+    }
+  }
+
+  public synchronized ClusterUsage.History history(NodeName node) {
+    return history(Optional.ofNullable(nodeHistory.get(node)));
+  }
+
+  public synchronized ClusterUsage.History history(SwarmServiceName service) {
+    return history(Optional.ofNullable(serviceHistory.get(service)));
+  }
+
+  private ClusterUsage.History history(Optional<UsageSeries> series) {
+    return new ClusterUsage.History(
+        UsageSeries.STEP.toSeconds(),
+        series.map(found -> found.points(clock.instant())).orElse(List.of()));
+  }
+
+  private ClusterUsage measure(Function<MonitoredNode, UsageMeter> meter)
+      throws InterruptedException {
+    List<FutureTask<UsageMeter.Measurement>> tasks =
+        updateNodes(nodes.get()).stream()
+            .map(node -> new FutureTask<>(meter.apply(node)::measure))
+            .toList();
+    tasks.forEach(Thread::startVirtualThread);
+    List<ClusterUsage.Node> machines = new ArrayList<>();
+    Map<SwarmServiceName, ClusterUsage.Service> services = new TreeMap<>();
+    try {
+      for (FutureTask<UsageMeter.Measurement> task : tasks) {
+        machines.add(task.get().node());
+        task.get().containers().forEach(one -> services.merge(one.name(), one, UsageMonitor::sum));
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    }
+    return new ClusterUsage(machines, List.copyOf(services.values()));
+  }
+
+  private static ClusterUsage.Service sum(ClusterUsage.Service a, ClusterUsage.Service b) {
+    return new ClusterUsage.Service(
+        a.name(),
+        a.containers() + b.containers(),
+        a.cpuMillicores() + b.cpuMillicores(),
+        a.memoryUsedBytes() + b.memoryUsedBytes(),
+        Stream.concat(a.nodes().stream(), b.nodes().stream()).distinct().toList());
+  }
+
+  /** Disconnects from removed and changed nodes, and returns the given nodes sorted by name. */
+  private synchronized List<MonitoredNode> updateNodes(Collection<NodeSpec> specs) {
+    for (MonitoredNode node : List.copyOf(monitored.values())) {
+      if (!specs.contains(node.spec())) {
+        node.source().close();
+        monitored.remove(node.spec().name());
+      }
+    }
+    specs.forEach(spec -> monitored.computeIfAbsent(spec.name(), _ -> connect(spec)));
+    return List.copyOf(monitored.values());
+  }
+
+  private MonitoredNode connect(NodeSpec node) {
+    UsageSource source = connector.apply(node);
+    return new MonitoredNode(
+        node,
+        source,
+        new UsageMeter(node.name(), source, window, MAX_CURRENT_WINDOW),
+        new UsageMeter(node.name(), source, window, UsageSeries.STEP));
+  }
+}
