@@ -19,7 +19,6 @@ x-settings:
     when: DOMAIN
     question: Portainer admin password, or empty to disable Portainer
   PORTAINER_VERSION: {default: 2.45.0}
-  PORTAINER_DATA: {default: /opt/docker/services/portainer}
 services:
   traefik:
     image: traefik:${TRAEFIK_VERSION}
@@ -98,7 +97,8 @@ services:
     networks: [portainer, proxy_traefik]
     secrets: [portainer_password]
     volumes:
-      - ${PORTAINER_DATA}:/data
+      # Portainer's embedded database must not be on the shared volume.
+      - portainer:/data
     deploy:
       labels:
         traefik.enable: "true"
@@ -120,5 +120,7 @@ services:
 networks:
   proxy_traefik: {external: true}
   portainer: {driver: overlay}
+volumes:
+  portainer: {}
 secrets:
   portainer_password: {environment: PORTAINER_PASSWORD, x-only-if: *portainer}

@@ -20,6 +20,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
+import org.personalcontainers.agent.docker.DockerVolumeEndpoint;
+import org.personalcontainers.agent.docker.DockerVolumeReader;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
@@ -311,6 +313,10 @@ final class Agent implements AutoCloseable {
             AgentAuthorizer.Permission.OBSERVE,
             "GET /v1/usage",
             new UsageEndpoint(paths.root(), paths.dockerSocket()))
+        .route(
+            AgentAuthorizer.Permission.OBSERVE,
+            "GET /v1/docker-volumes",
+            new DockerVolumeEndpoint(new DockerVolumeReader(paths.dockerSocket())))
         .route(
             AgentAuthorizer.Permission.ROUTES,
             "GET /v1/routes",

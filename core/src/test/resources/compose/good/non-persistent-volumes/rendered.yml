@@ -47,3 +47,39 @@ services:
         order: start-first
       labels:
         org.personalcontainers.content: e4d7a56fd9ba461a0a90fd43caa0f5ed445e944e7272cd12647d0088e45dcaf2
+  shared:
+    image: "postgres:17"
+    volumes:
+      - "/opt/docker/services/db:/var/lib/postgresql/data"
+    deploy:
+      restart_policy:
+        delay: "0s"
+      update_config:
+        failure_action: rollback
+      labels:
+        org.personalcontainers.content: "16135b8defac41a2971ffe6197f71e13a1708035043caae4aae453ce7a615e55"
+  unpinned:
+    image: prom/prometheus
+    volumes:
+      - "/mnt/ssd:/prometheus"
+    deploy:
+      restart_policy:
+        delay: "0s"
+      update_config:
+        failure_action: rollback
+      labels:
+        org.personalcontainers.content: "19d31800913a3a83caeb68cf475f96b374a604adca494ad25a03f4913bccbe18"
+  safe:
+    image: "influxdb:2"
+    volumes:
+      - "data:/var/lib/influxdb2"
+      - "/opt/docker/config/influxdb:/etc/influxdb2"
+    deploy:
+      restart_policy:
+        delay: "0s"
+      update_config:
+        failure_action: rollback
+      labels:
+        org.personalcontainers.content: "88cb945916aa0063648a5eaad9f25d82185d3c2808d587fa29a0e377a8d62e6c"
+volumes:
+  data: {}

@@ -345,7 +345,10 @@ public final class DockerEngine implements DockerDaemon {
 
   @Override
   public DaemonResult deploy(StackName name, RenderedStack stack) {
-    return stacks.deploy(name, stack);
+    return switch (LocalDataPlacement.pinToVolumes(api, stack)) {
+      case Fact.Known<RenderedStack>(RenderedStack pinned) -> stacks.deploy(name, pinned);
+      case Fact.Unknown<RenderedStack>(String reason) -> new DaemonResult.Busy(reason);
+    };
   }
 
   @Override

@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.core.spec.NodeName;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +78,38 @@ record LocalDataPlacement(
   }
 
   /**
+   * Returns the stack with a host name constraint on each service that the manager has pinned to
+   * the node of its named volumes.
+   */
+  static Fact<RenderedStack> pinToVolumes(DockerApiClient api, RenderedStack stack) {
+    if (!(NamedVolumes.hasPins(stack)
+        && ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+            instanceof ComposeParseResult.Parsed(var file, var _))) {
+      return Fact.known(stack);
+    }
+    return toList(api.get("/nodes"))
+        .map(
+            nodes -> {
+              Map<ServiceName, String> constraints = new TreeMap<>();
+              for (ComposeService service : file.services().values()) {
+                NamedVolumes.node(service)
+                    .map(node -> HOSTNAME_CONSTRAINT + hostname(nodes, node))
+                    .ifPresent(constraint -> constraints.put(service.name(), constraint));
+              }
+              return new RenderedStack(
+                  ComposeYaml.withConstraints(file, constraints), stack.configs(), stack.secrets());
+            });
+  }
+
+  private static String hostname(List<JsonNode> nodes, NodeName name) {
+    return nodes.stream()
+        .filter(node -> SwarmNodeMapper.parse(node).hostname().equals(name))
+        .map(LocalDataPlacement::hostname)
+        .findFirst()
+        .orElse(name.value());
+  }
+
+  /**
    * Returns the stack with a host name constraint on each of the given services. Services that are
    * already running are first pinned in place, without any other change.
    */
@@ -141,6 +175,7 @@ record LocalDataPlacement(
    */
   private boolean canMove(ComposeService service) {
     return nodes.size() > 1
+        && NamedVolumes.node(service).isEmpty()
         && service.metadata().constraints().stream()
             .allMatch(constraint -> constraint.strip().startsWith("node.role"));
   }

@@ -3,10 +3,12 @@ package org.personalcontainers.cli.volume;
 import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.cli.client.ApiGetCommand;
+import org.personalcontainers.cli.output.ByteSizes;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.VolumeList;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +23,7 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
 
   @Override
   public String summary() {
-    return "List volumes";
+    return "List shared and named volumes";
   }
 
   @Override
@@ -29,13 +31,15 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
     return ApiGetCommand.helpPage(
         this,
         "pcctl volume ls [--output FORMAT]",
-        List.of(),
+        List.of(
+            "Lists the volumes from cluster.yml, which every node mounts, and then the named",
+            "Docker volumes. A named volume exists on one node, and its service runs only there."),
         List.of("pcctl volume ls", "pcctl volume ls --output json"));
   }
 
   @Override
   public ApiCall<NoBody, VolumeList> request(ParseResult args) {
-    return ApiEndpoints.LIST_VOLUMES.call();
+    return ApiEndpoints.LIST_VOLUMES.with(ApiParameters.NAMED_VOLUMES, true);
   }
 
   @Override
@@ -59,7 +63,24 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
               StateLabels.ofConstant(volume.state().name()),
               heals));
     }
-    return List.of(new TextTable(rows));
+    return response.named().isEmpty()
+        ? List.of(new TextTable(rows))
+        : List.of(new TextTable(rows), namedTable(response.named()));
+  }
+
+  private static TextTable namedTable(List<VolumeList.NamedVolume> volumes) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("NAMED VOLUME", "NODE", "STACK", "SIZE", "STATUS"));
+    for (VolumeList.NamedVolume volume : volumes) {
+      rows.add(
+          List.of(
+              volume.name(),
+              volume.node().value(),
+              volume.stack().orElse("-"),
+              volume.sizeBytes().map(ByteSizes::format).orElse("-"),
+              StateLabels.ofConstant(volume.state().name())));
+    }
+    return new TextTable(rows);
   }
 
   private static String describe(VolumeList.Replication replication) {

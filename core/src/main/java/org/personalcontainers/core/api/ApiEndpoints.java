@@ -98,6 +98,7 @@ public final class ApiEndpoints {
   public static final ApiEndpoint<NoBody, VolumeList> LIST_VOLUMES =
       declare("GET", "/v1/volumes", "List the volumes in the spec, with their bricks and mounts")
           .role(VIEWER)
+          .parameters(ApiParameters.NAMED_VOLUMES)
           .returns(VolumeList.class);
   public static final ApiEndpoint<NoBody, ClusterUsage> GET_USAGE =
       declare(

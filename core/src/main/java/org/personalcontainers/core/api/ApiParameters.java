@@ -98,6 +98,9 @@ public final class ApiParameters {
   public static final ApiParameter<ContentHash> FROM_CONTENT =
       new ApiParameter<>(
           "from", ContentHash.class, "Roll back only if this is still the stack's desired content");
+  public static final ApiParameter<Boolean> NAMED_VOLUMES =
+      new ApiParameter<>(
+          "named", Boolean.class, "Also list the named Docker volumes of all nodes, with sizes");
   public static final ApiParameter<Boolean> CREATE_ONLY =
       new ApiParameter<>("create_only", Boolean.class, "Return 409 if the secret exists");
   public static final ApiParameter<String> LOG_SERVICE =

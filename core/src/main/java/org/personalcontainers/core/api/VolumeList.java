@@ -7,10 +7,37 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 
-/** The volumes in the cluster spec. */
-public record VolumeList(List<Volume> volumes) {
+/**
+ * The volumes in the cluster spec.
+ *
+ * @param named the named Docker volumes on the nodes; empty unless they were requested
+ */
+public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
   public VolumeList {
     volumes = List.copyOf(volumes);
+    named = List.copyOf(named);
+  }
+
+  /**
+   * A named Docker volume on one node.
+   *
+   * @param stack the stack that created it
+   * @param sizeBytes empty if Docker did not report it in time
+   */
+  public record NamedVolume(
+      String name,
+      NodeName node,
+      Optional<String> stack,
+      Optional<Long> sizeBytes,
+      NamedState state) {}
+
+  /** The state of a named volume. */
+  public enum NamedState {
+    /** A running container mounts it. */
+    IN_USE,
+    UNUSED,
+    /** Its node did not respond. */
+    UNREACHABLE
   }
 
   /**

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.Objects;
 
 /** The catalogue's recipes. Each image starts the same way as its upstream image. */
@@ -21,7 +22,8 @@ final class ImageRecipes {
           challengeServer(),
           nameServer(),
           registry(),
-          httpd());
+          httpd(),
+          postgres());
 
   static final List<UnavailableImage> UNAVAILABLE =
       List.of(
@@ -195,6 +197,35 @@ final class ImageRecipes {
             .command("httpd-foreground")
             .ports("80/tcp")
             .workingDirectory(home));
+  }
+
+  /** Only the programs and modules that a plain database needs. Local clients need no password. */
+  private static ImageRecipe postgres() {
+    String home = "/usr/lib/postgresql/17/";
+    Stream<FileCopy> server =
+        Stream.of(
+                home + "bin/postgres",
+                home + "bin/initdb",
+                home + "lib/plpgsql.so",
+                home + "lib/dict_snowball.so",
+                "/usr/share/postgresql/17")
+            .map(path -> new FileCopy(path, path));
+    Stream<FileCopy> clients =
+        Stream.of("psql", "pg_dump", "pg_isready")
+            .map(name -> new FileCopy(home + "bin/" + name, "/usr/local/bin/" + name));
+    return new ImageRecipe(
+        ImageName.of("postgres:17"),
+        List.of(
+            new ImagePart.Busybox(),
+            user("postgres", 999, 999),
+            group("postgres", 999),
+            new ImagePart.TextFile("/entrypoint.sh", resource("postgres-entrypoint.sh")),
+            new ImagePart.DebianPackage(
+                "postgresql-17", "17.", Stream.concat(server, clients).toList())),
+        ContainerDefaults.withEntrypoint("/entrypoint.sh")
+            .command("postgres")
+            .ports("5432/tcp")
+            .volumes("/var/lib/postgresql/data"));
   }
 
   private static ImagePart user(String name, int number, int group) {

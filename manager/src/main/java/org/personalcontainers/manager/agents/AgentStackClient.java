@@ -8,6 +8,7 @@ import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestTarget;
@@ -27,6 +28,13 @@ public record AgentStackClient(AgentConnector connector) {
 
   public StackTasks tasks(NodeSpec node, StackName stack) throws IOException {
     return get(node, RequestTarget.of("/v1/tasks").with("stack", stack.value()), TASKS);
+  }
+
+  /** Works on every node. */
+  public DockerVolumes volumes(NodeSpec node, boolean withSizes) throws IOException {
+    RequestTarget target =
+        RequestTarget.of("/v1/docker-volumes").with("sizes", String.valueOf(withSizes));
+    return get(node, target, JsonCodec.large(DockerVolumes.class));
   }
 
   private <T> T get(NodeSpec node, RequestTarget target, JsonCodec<T> codec) throws IOException {

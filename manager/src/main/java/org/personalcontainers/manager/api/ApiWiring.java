@@ -9,6 +9,7 @@ import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinKeyRepository;
@@ -30,6 +31,7 @@ public final class ApiWiring {
       JoinKeyRepository repository,
       StackLogSource logs,
       StackTaskLookup.Source tasks,
+      DockerVolumeSource volumes,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -42,6 +44,7 @@ public final class ApiWiring {
         () -> ClusterCaRecords.clusterCa(cluster.documents()),
         logs,
         tasks,
+        volumes,
         eventLog,
         usage,
         tracer,

@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
@@ -51,6 +52,7 @@ public final class ManagerApi implements RequestHandler {
       Supplier<Optional<ClusterCa>> ca,
       StackLogSource logs,
       StackTaskLookup.Source tasks,
+      DockerVolumeSource volumes,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -60,7 +62,9 @@ public final class ManagerApi implements RequestHandler {
     ClusterAccess cluster = dependencies.cluster();
     UserRepository users =
         new UserRepository(cluster::documents, cluster::write, dependencies.clock());
-    this.context = new ApiContext(cluster, dependencies.clock(), dependencies.eventLog());
+    this.context =
+        new ApiContext(
+            cluster, dependencies.clock(), dependencies.eventLog(), dependencies.volumes());
     this.authenticator = new UserAuthenticator(users);
     this.router = new ApiRouter(routes(dependencies, context, users), authenticator::refresh);
   }

@@ -28,6 +28,7 @@ import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.stack.NamedVolumeView;
 import org.personalcontainers.manager.status.NetworkView;
 import org.personalcontainers.manager.status.StatusView;
 import org.personalcontainers.manager.status.VolumeView;
@@ -179,7 +180,11 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
   }
 
   private VolumeList volumes(ApiRequest apiRequest) {
-    return new VolumeView(planningInput()).all();
+    PlanningInput input = planningInput();
+    VolumeList shared = new VolumeView(input).all();
+    return apiRequest.query(ApiParameters.NAMED_VOLUMES).orElse(false)
+        ? new VolumeList(shared.volumes(), new NamedVolumeView(context).all(input))
+        : shared;
   }
 
   private PlanningInput planningInput() {

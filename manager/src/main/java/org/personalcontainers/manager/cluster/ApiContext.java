@@ -2,6 +2,7 @@ package org.personalcontainers.manager.cluster;
 
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventSubject;
@@ -10,6 +11,7 @@ import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.history.SpecHistory;
@@ -24,7 +26,13 @@ import org.personalcontainers.manager.store.StoreResult;
 /**
  * Shared by all API operations: reads the cluster state and the observations, and commits changes.
  */
-public record ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog) {
+public record ApiContext(
+    ClusterAccess cluster, InstantSource clock, EventLog eventLog, DockerVolumeSource volumes) {
+  /** Creates a context for work that does not place new volumes. */
+  public ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog) {
+    this(cluster, clock, eventLog, (_, _) -> new DockerVolumes(List.of()));
+  }
+
   /** Whether a request is applied or only validated. */
   public enum RunMode {
     DRY_RUN,

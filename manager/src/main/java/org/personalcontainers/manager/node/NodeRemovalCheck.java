@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.node;
 
 import java.util.List;
+import org.personalcontainers.manager.stack.VolumePins;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -131,12 +132,26 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
 
   /** Lists the data that exists only on this node, so that the user sees it before confirming. */
   public List<PlanResponse.Wait> dataLossWarnings() {
-    return context.state().ledger().volumes().entrySet().stream()
-        .flatMap(
-            volume ->
-                localDirectory(volume.getValue())
-                    .map(location -> dataLossWarning(volume.getKey(), location)))
+    return Stream.concat(
+            context.state().ledger().volumes().entrySet().stream()
+                .flatMap(
+                    volume ->
+                        localDirectory(volume.getValue())
+                            .map(location -> dataLossWarning(volume.getKey(), location))),
+            new VolumePins(context.cluster().documents())
+                .all().stream().filter(pin -> pin.node().equals(node)).map(this::dataLossWarning))
         .toList();
+  }
+
+  private PlanResponse.Wait dataLossWarning(VolumePins.Pin pin) {
+    return new PlanResponse.Wait(
+        PlanResponse.Kind.MANUAL_ACTION,
+        "stack " + pin.stack(),
+        Optional.of(node),
+        ("stack %s: volume %s exists only on %s; copy it first if you need it, because its service"
+                + " stops, and starts with an empty volume at the next deployment")
+            .formatted(pin.stack(), pin.volume(), node),
+        Optional.empty());
   }
 
   /** Returns the node's directory if the volume is local. */

@@ -1,6 +1,9 @@
 package org.personalcontainers.manager.node;
 
 import java.util.List;
+import java.util.function.Predicate;
+import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.manager.stack.PlacementConstraints;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,14 +19,12 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmNode;
 
 /**
- * Finds the services whose constraints allow only one node, such as a database with local files.
+ * Finds the services whose constraints or named volumes allow only one node.
  *
  * @param node the node's swarm entries; there are several if it has rejoined
  * @param others the other active nodes
  */
 record PinnedServices(List<SwarmNode> node, List<SwarmNode> others) {
-  private static final Pattern CONSTRAINT = Pattern.compile("\\s*(\\S+?)\\s*([!=]=)\\s*(.*?)\\s*");
-  private static final String LABEL = "node.labels.";
 
   PinnedServices {
     node = List.copyOf(node);
@@ -43,49 +44,11 @@ record PinnedServices(List<SwarmNode> node, List<SwarmNode> others) {
   }
 
   private boolean isPinned(ComposeService service) {
-    List<String> constraints = service.metadata().constraints();
-    return node.stream().anyMatch(member -> canRun(member, constraints))
-        && others.stream().noneMatch(member -> canRun(member, constraints));
-  }
-
-  private static boolean canRun(SwarmNode member, List<String> constraints) {
-    return constraints.stream()
-        .map(CONSTRAINT::matcher)
-        .filter(Matcher::matches)
-        .allMatch(constraint -> satisfies(member, constraint));
-  }
-
-  /**
-   * A constraint on an attribute that is unknown here, such as the architecture, counts as
-   * satisfied.
-   */
-  private static boolean satisfies(SwarmNode member, Matcher constraint) {
-    boolean expected = constraint.group(2).equals("==");
-    return attributeEquals(member, constraint.group(1), constraint.group(3)).orElse(expected)
-        == expected;
-  }
-
-  private static Optional<Boolean> attributeEquals(
-      SwarmNode member, String attribute, String value) {
-    return switch (attribute) {
-      case "node.id" -> Optional.of(member.id().value().equalsIgnoreCase(value));
-      case "node.hostname" ->
-          Optional.of(member.hostname().value().equals(NodeName.withoutDomain(value)));
-      case "node.role" -> Optional.of(member.role().name().equalsIgnoreCase(value));
-      default ->
-          attribute.startsWith(LABEL)
-              ? Optional.of(
-                  label(member, attribute.substring(LABEL.length())).equalsIgnoreCase(value))
-              : Optional.empty();
-    };
-  }
-
-  /** A missing label counts as empty. */
-  private static String label(SwarmNode member, String name) {
-    return member.labels().entrySet().stream()
-        .filter(label -> label.getKey().value().equals(name))
-        .map(Map.Entry::getValue)
-        .findFirst()
-        .orElse("");
+    PlacementConstraints constraints = new PlacementConstraints(service.metadata().constraints());
+    Predicate<SwarmNode> canRun =
+        member ->
+            constraints.allow(member)
+                && NamedVolumes.node(service).map(member.hostname()::equals).orElse(true);
+    return node.stream().anyMatch(canRun) && others.stream().noneMatch(canRun);
   }
 }

@@ -129,6 +129,7 @@ public final class Manager implements AutoCloseable {
                 keys,
                 stacks::logs,
                 stacks::tasks,
+                stacks::volumes,
                 eventLog,
                 usage,
                 tracer,

@@ -15,6 +15,7 @@ import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.StackName;
@@ -31,6 +32,7 @@ import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.manager.stack.StackRevisionRetention;
 import org.personalcontainers.manager.stack.StackStateLookup;
 import org.personalcontainers.manager.stack.TraefikNameCheck;
+import org.personalcontainers.manager.stack.VolumePlacement;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
 
@@ -44,6 +46,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 public record SpecStackDeployer(
     StackRepository repository,
     Function<StackName, Optional<StackStatus>> observed,
+    Function<ClusterState, PlanningInput> planningInput,
     Attribution attribution) {
   /** Limits what is committed together with the spec. */
   private static final int MAX_BYTES = DocumentSet.MAX_COMMIT_BYTES / 3;
@@ -57,6 +60,7 @@ public record SpecStackDeployer(
     return new SpecStackDeployer(
         StackRepository.of(context),
         name -> new StackStateLookup(context, name).observed(),
+        context::planningInput,
         attribution);
   }
 
@@ -66,6 +70,7 @@ public record SpecStackDeployer(
         new SpecStackDeployer(
                 new StackRepository(Collections.emptySortedMap()),
                 _ -> Optional.empty(),
+                initial -> initial.planningInput(Collections.emptySortedMap()),
                 new Attribution("bootstrap", clock.instant()))
             .deployChanged(Optional.empty(), state);
   }
@@ -191,7 +196,12 @@ public record SpecStackDeployer(
         new StackRevisionRetention(repository, name, existing, observed, state.stacks());
     try {
       StackRevision revision =
-          new DeployRequestParser(repository, name, specSettings, before)
+          new DeployRequestParser(
+                  repository,
+                  name,
+                  specSettings,
+                  before,
+                  VolumePlacement.fromRecords(planningInput.apply(state), repository))
               .parse(request, attribution)
               .revision();
       retention.checkQuota(revision);

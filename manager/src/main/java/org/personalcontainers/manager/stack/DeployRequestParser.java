@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
@@ -45,7 +46,8 @@ public record DeployRequestParser(
     StackRepository repository,
     StackName name,
     SpecStackSettings specSettings,
-    Optional<StackRevision> previous) {
+    Optional<StackRevision> previous,
+    VolumePlacement placement) {
   /** Leaves room for the encryption overhead. */
   private static final int MAX_REVISION_BYTES =
       DocumentSet.MAX_DOCUMENT_BYTES - StoreEncryption.OVERHEAD;
@@ -70,11 +72,14 @@ public record DeployRequestParser(
     return switch (ComposeYaml.parse(request.file(), request.text(), values)) {
       case ComposeParseResult.Invalid(List<FileProblem> problems) ->
           throw ApiException.invalidStack(problems);
-      case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) ->
-          new Parsed(
-              render(request, file, valuesToStore(request, settingValues), attribution),
-              warnings(request, file, warnings),
-              TraefikHostNames.of(file));
+      case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
+        VolumePlacement.Placed placed = placement.place(name, file);
+        yield new Parsed(
+            render(request, placed.file(), valuesToStore(request, settingValues), attribution),
+            Stream.concat(warnings(request, file, warnings).stream(), placed.warnings().stream())
+                .toList(),
+            TraefikHostNames.of(file));
+      }
     };
   }
 

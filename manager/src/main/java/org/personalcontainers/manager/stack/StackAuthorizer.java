@@ -111,13 +111,12 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
                     .orElse(revision.stack()));
   }
 
-  /** Portainer's data gives access to Docker, also if it is written before Portainer starts. */
+  /** The private directory and the directories of the core stack are reserved for admins. */
   private ComposePrivileges privileges(StackName name) {
     List<Path> reserved = new ArrayList<>();
     for (VolumeSpec volume : state.spec().storage().volumes().values()) {
       if (volume.tree() == VolumeSpec.Layout.STANDARD) {
         reserved.add(Path.of(volume.mount().value(), "private"));
-        reserved.add(Path.of(volume.mount().value(), "services", "portainer"));
       }
     }
     currentContent(StackCatalogue.INGRESS_STACK)

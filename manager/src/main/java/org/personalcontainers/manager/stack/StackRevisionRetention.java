@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.stack;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -40,11 +41,10 @@ public record StackRevisionRetention(
   public List<DocumentWrite> writes(StackRevision revision) {
     Optional<Integer> lastRun = lastRunRevision();
     StackRevision positioned = lastGoodRevision().map(revision::positionedAfter).orElse(revision);
-    return quota()
-        .withEvictions(
-            repository.writes(name, positioned, failedRevision(), lastRun),
-            name,
-            fallbacks(lastRun));
+    List<DocumentWrite> writes =
+        new ArrayList<>(repository.writes(name, positioned, failedRevision(), lastRun));
+    writes.addAll(new VolumePins(repository.documents()).writes(name, revision.stack()));
+    return quota().withEvictions(writes, name, fallbacks(lastRun));
   }
 
   /** Swarm rolls back to whatever is being deployed now, whether or not it has started. */

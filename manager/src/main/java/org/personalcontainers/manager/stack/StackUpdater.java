@@ -79,7 +79,11 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
 
   private DeployRequestParser parser() {
     return new DeployRequestParser(
-        StackRepository.of(context), name, specSettings(), currentRevision());
+        StackRepository.of(context),
+        name,
+        specSettings(),
+        currentRevision(),
+        VolumePlacement.of(context));
   }
 
   /** Redeploys the revision before the current one. */

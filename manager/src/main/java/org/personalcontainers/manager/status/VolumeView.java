@@ -24,7 +24,7 @@ import org.personalcontainers.core.status.PeerId;
 public record VolumeView(PlanningInput input) {
   public VolumeList all() {
     return new VolumeList(
-        input.spec().storage().volumes().values().stream().map(this::volume).toList());
+        input.spec().storage().volumes().values().stream().map(this::volume).toList(), List.of());
   }
 
   private VolumeList.Volume volume(VolumeSpec volume) {

@@ -17,6 +17,8 @@ import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
@@ -45,6 +47,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private volatile Instant now = Instant.now();
   private final EventLog eventLog = new EventLog(PI1, () -> now);
   private volatile StackTaskLookup.Source tasks = (_, _) -> new StackTasks(List.of());
+  private volatile DockerVolumeSource volumes = (_, _) -> new DockerVolumes(List.of());
   private volatile StackLogSource logs =
       (node, target) -> {
         throw new IOException("no log source configured");
@@ -107,6 +110,10 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     return usageSources.computeIfAbsent(node, _ -> new FakeUsageSource());
   }
 
+  public void setVolumeSource(DockerVolumeSource source) {
+    volumes = source;
+  }
+
   public void advanceClock(Duration duration) {
     now = now.plus(duration);
   }
@@ -127,6 +134,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             () -> Optional.of(ca),
             (node, target) -> logs.read(node, target),
             (node, stack) -> tasks.read(node, stack),
+            (node, withSizes) -> volumes.read(node, withSizes),
             eventLog,
             usage,
             tracer,

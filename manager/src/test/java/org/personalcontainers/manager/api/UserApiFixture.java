@@ -63,11 +63,11 @@ public final class UserApiFixture {
     api = fixture.api();
   }
 
-  ApiFixture fixture() {
+  public ApiFixture fixture() {
     return fixture;
   }
 
-  ManagerApi api() {
+  public ManagerApi api() {
     return api;
   }
 

@@ -75,7 +75,15 @@ class DrainCheckTest {
         "to stop a single stack, run: pcctl stack stop STACK");
   }
 
-  /** The guide recommends pinning a database to its node. Only pi2 has the label. */
+  @Test
+  void dryRunListsServiceWithNamedVolume() throws InterruptedException {
+    ApiFixture fixture = ApiFixture.of("stack-runs");
+    deploy(fixture, "services: {db: {image: 'db:1', volumes: ['data:/d']}}\nvolumes: {data: {}}");
+    assertEquals(1, stopWarnings(fixture, "pi1").size());
+    assertEquals(List.of(), stopWarnings(fixture, "pi2"));
+  }
+
+  /** Only pi2 has the label. */
   @Test
   void dryRunListsPinnedServices() throws InterruptedException {
     ApiFixture fixture = ApiFixture.of("stack-runs");

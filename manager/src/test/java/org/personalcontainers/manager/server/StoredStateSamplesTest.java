@@ -36,6 +36,7 @@ import org.personalcontainers.manager.join.JoinKeyRecord;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.stack.SecretRecord;
 import org.personalcontainers.manager.stack.StackRevision;
+import org.personalcontainers.manager.stack.VolumePins;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentStore;
@@ -77,7 +78,8 @@ final class StoredStateSamplesTest {
           json("secret", SecretRecord.class),
           json("stack", StackRevision.class),
           json("user", UserRecord.class),
-          json("vault", EncryptionMarker.class));
+          json("vault", EncryptionMarker.class),
+          json("volume-pins", VolumePins.StoredPins.class));
 
   private static final Pattern CREATES_NAME =
       Pattern.compile("new DocumentName\\(|DocumentName\\.of\\(");

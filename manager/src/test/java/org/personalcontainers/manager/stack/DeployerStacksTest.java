@@ -85,7 +85,7 @@ class DeployerStacksTest {
 
     assertEquals(403, stacks.deploy("core", PLAIN, Map.of()).status());
     assertEquals(403, stacks.remove("core").status());
-    for (String path : List.of("admin/db", "private", "services", "services/portainer")) {
+    for (String path : List.of("admin/db", "private", "")) {
       assertEquals(
           403, stacks.deploy("shop", BIND, Map.of("DIR", "/opt/docker/" + path)).status(), path);
     }

@@ -34,7 +34,7 @@ final class ComposeDocumentParser {
         document,
         services(root),
         new TreeSet<>(parseEach(root, "networks", this::name)),
-        new TreeSet<>(parseEach(root, "volumes", this::volume)),
+        new TreeSet<>(parseEach(root, "volumes", this::name)),
         objects(root, "configs"),
         objects(root, "secrets"),
         values);
@@ -68,12 +68,6 @@ final class ComposeDocumentParser {
     SortedMap<ResourceName, ConfigOrSecret> found = new TreeMap<>();
     parseEach(root, section, objects::parse).forEach(object -> found.put(object.key(), object));
     return found;
-  }
-
-  private Optional<ResourceName> volume(ComposeNode node, Entry entry) {
-    Optional<ResourceName> name = name(node, entry);
-    name.ifPresent(valid -> new DataPersistenceCheck(diagnostics).check(node, valid.value()));
-    return name;
   }
 
   private Optional<ResourceName> name(ComposeNode node, Entry entry) {

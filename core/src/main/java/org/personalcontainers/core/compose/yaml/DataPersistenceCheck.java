@@ -1,18 +1,48 @@
 package org.personalcontainers.core.compose.yaml;
 
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ServiceMount;
 
-/**
- * Warns about data that a service loses when its container is replaced or moves to another node.
- */
+/** Warns about data that a service can lose, and about databases on the shared volume. */
 final class DataPersistenceCheck {
-  /** Well-known database images, from any registry or publisher. */
-  private static final Pattern DATABASE_IMAGE =
-      Pattern.compile("(?:.*/)?(postgres|mariadb|mysql|mongo|redis|valkey)(?:[:@].*)?");
+  private static final String SHARED_VOLUME = "/opt/docker";
+
+  /** A well-known database image, from any registry or publisher, and its usual data paths. */
+  private record Database(String name, Pattern image, List<String> directories) {
+    Database(String name, String images, String... directories) {
+      this(name, Pattern.compile("(?:.*/)?(?:" + images + ")(?:[:@].*)?"), List.of(directories));
+    }
+
+    /** Returns whether a mount at this path holds all or part of the data. */
+    boolean storesDataIn(String target) {
+      String mount = target.replaceAll("/*$", "") + "/";
+      return directories.stream()
+          .map(directory -> directory + "/")
+          .anyMatch(directory -> directory.startsWith(mount) || mount.startsWith(directory));
+    }
+  }
+
+  private static final List<Database> DATABASES =
+      List.of(
+          new Database(
+              "PostgreSQL",
+              "postgres|postgresql|postgis|pgvector|timescaledb",
+              "/var/lib/postgresql",
+              "/bitnami/postgresql"),
+          new Database("MySQL", "mysql", "/var/lib/mysql", "/bitnami/mysql"),
+          new Database("MariaDB", "mariadb", "/var/lib/mysql", "/bitnami/mariadb"),
+          new Database("MongoDB", "mongo|mongodb", "/data/db", "/bitnami/mongodb"),
+          new Database("Redis", "redis", "/data", "/bitnami/redis"),
+          new Database("Valkey", "valkey", "/data", "/bitnami/valkey"),
+          new Database(
+              "InfluxDB",
+              "influxdb",
+              "/var/lib/influxdb",
+              "/var/lib/influxdb2",
+              "/var/lib/influxdb3"),
+          new Database("Prometheus", "prometheus", "/prometheus"));
 
   private final ComposeDiagnostics diagnostics;
 
@@ -20,40 +50,42 @@ final class DataPersistenceCheck {
     this.diagnostics = diagnostics;
   }
 
-  /**
-   * Warns about local volumes, because a service that moves to another node gets a different volume
-   * there. A volume with another driver or with options may be shared.
-   */
-  void check(ComposeNode volume, String name) {
-    boolean local =
-        volume.child("driver").flatMap(ComposeNode::text).orElse("local").equals("local");
-    if (local
-        && Stream.of("driver_opts", "external").allMatch(key -> volume.child(key).isEmpty())) {
-      warn(
-          volume,
-          "this volume is not shared between nodes, so the service starts with an empty volume when"
-              + " it moves to another node",
-          "mount "
-              + sharedPathHint(name)
-              + "; for a database, keep this volume and pin the service to its node (placement:"
-              + " constraints)");
+  /** Checks one mount of a service. */
+  void checkSource(ComposeNode service, ComposeNode node, ServiceMount mount) {
+    Optional<Database> database =
+        database(service).filter(found -> found.storesDataIn(mount.target()));
+    String remedy = useNamedVolume(service, mount.target());
+    boolean constrained = service.descendant("deploy", "placement", "constraints").isPresent();
+    switch (mount) {
+      // Swarm never restarts a container: the replacement gets a new anonymous volume.
+      case ServiceMount.Volume(var volume, _) when volume.isEmpty() ->
+          warn(node, "this volume is anonymous and is deleted with its container", remedy);
+      case ServiceMount.LocalBind _ -> database.ifPresent(found -> warnShared(node, found, remedy));
+      case ServiceMount.HostBind(String source, _) when isShared(source) ->
+          database.ifPresent(found -> warnShared(node, found, remedy));
+      case ServiceMount.HostBind(String source, _) when !constrained ->
+          database.ifPresent(
+              found ->
+                  warn(
+                      node,
+                      "%s stores its data in %s, but the service can move to any node, and a database must not be on a shared volume"
+                          .formatted(found.name(), source),
+                      remedy));
+      default -> {}
     }
   }
 
-  /**
-   * Warns about anonymous volumes. Swarm never restarts a container: the replacement gets a new
-   * volume, and the old one is removed.
-   */
-  void checkSource(ComposeNode service, ComposeNode node, ServiceMount mount) {
-    if (mount instanceof ServiceMount.Volume(var volume, _) && volume.isEmpty()) {
-      warn(
-          node,
-          "this volume is anonymous and is deleted with its container",
-          "add a source: "
-              + sharedPathHint(service.path().last())
-              + "; for a database, use a named volume and pin the service to its node (placement:"
-              + " constraints)");
-    }
+  private static boolean isShared(String source) {
+    return (source + "/").startsWith(SHARED_VOLUME + "/");
+  }
+
+  private void warnShared(ComposeNode node, Database database, String remedy) {
+    warn(
+        node,
+        database.name()
+            + " stores its data on the shared volume, where a database is slow and can be"
+            + " corrupted",
+        remedy);
   }
 
   /**
@@ -62,23 +94,24 @@ final class DataPersistenceCheck {
    */
   void checkMounts(ComposeNode service, List<ServiceMount> mounts) {
     if (mounts.isEmpty()) {
-      service.child("image").ifPresent(this::checkImage);
+      database(service)
+          .ifPresent(
+              found ->
+                  warn(
+                      service.child("image").orElseThrow(),
+                      found.name() + " has no volume, so its data is deleted with its container",
+                      "mount a named volume at its data directory"));
     }
   }
 
-  private void checkImage(ComposeNode image) {
-    Matcher database = DATABASE_IMAGE.matcher(image.text().orElse(""));
-    if (database.matches()) {
-      warn(
-          image,
-          database.group(1) + " has no volume, so its data is deleted with its container",
-          "mount a named volume and pin the service to its node (placement: constraints); with"
-              + " pcctl app, use --volume to mount a path");
-    }
+  private static Optional<Database> database(ComposeNode service) {
+    String image = service.child("image").flatMap(ComposeNode::text).orElse("");
+    return DATABASES.stream().filter(known -> known.image().matcher(image).matches()).findFirst();
   }
 
-  private static String sharedPathHint(String name) {
-    return "a path on the shared volume, such as /opt/docker/services/" + name;
+  private static String useNamedVolume(ComposeNode service, String target) {
+    return "use a named volume, such as %s-data:%s, which stays with the service on one node"
+        .formatted(service.path().last(), target);
   }
 
   private void warn(ComposeNode node, String message, String remedy) {

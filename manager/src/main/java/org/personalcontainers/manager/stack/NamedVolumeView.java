@@ -1,0 +1,45 @@
+package org.personalcontainers.manager.stack;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.personalcontainers.core.api.VolumeList.NamedState;
+import org.personalcontainers.core.api.VolumeList.NamedVolume;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.manager.cluster.ApiContext;
+
+/** Lists the named volumes that the nodes report, and those recorded for unreachable nodes. */
+public record NamedVolumeView(ApiContext context) {
+  public List<NamedVolume> all(PlanningInput input) {
+    SortedMap<NodeName, DockerVolumes> reported = context.volumes().readAll(input, true);
+    List<NamedVolume> volumes = new ArrayList<>();
+    reported.forEach(
+        (node, found) -> found.volumes().forEach(volume -> volumes.add(describe(node, volume))));
+    for (VolumePins.Pin pin : new VolumePins(context.cluster().documents()).all()) {
+      if (!reported.containsKey(pin.node()) && input.spec().nodes().containsKey(pin.node())) {
+        volumes.add(
+            new NamedVolume(
+                pin.volume(),
+                pin.node(),
+                Optional.of(pin.stack().value()),
+                Optional.empty(),
+                NamedState.UNREACHABLE));
+      }
+    }
+    volumes.sort(Comparator.comparing(NamedVolume::name).thenComparing(NamedVolume::node));
+    return volumes;
+  }
+
+  private static NamedVolume describe(NodeName node, DockerVolumes.Volume volume) {
+    return new NamedVolume(
+        volume.name(),
+        node,
+        volume.stack(),
+        volume.sizeBytes(),
+        volume.inUse() ? NamedState.IN_USE : NamedState.UNUSED);
+  }
+}
