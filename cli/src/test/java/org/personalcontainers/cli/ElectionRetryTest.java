@@ -17,15 +17,16 @@ import org.personalcontainers.transport.http.RequestHandler;
 final class ElectionRetryTest {
   @TempDir Path directory;
   private final AtomicInteger attempts = new AtomicInteger();
+  private int failures = 2;
 
-  /** Runs a command whose first two requests to the path fail. Dry runs succeed. */
+  /** Runs a command whose first requests to the path fail. Dry runs succeed. */
   private CliResult run(ErrorCode code, String path, String command) throws IOException {
     ManagerApi api = ApiFixture.of("nothing-to-do").api();
     RequestHandler electing =
         request ->
             request.path().equals(path)
                     && !request.query().containsKey("dry_run")
-                    && attempts.incrementAndGet() <= 2
+                    && attempts.incrementAndGet() <= failures
                 ? new ApiException(code, "election", "").toResponse()
                 : api.handle(request);
     try (CliFixture fixture = CliFixture.of(electing, "manager.sock", directory)) {
@@ -35,7 +36,13 @@ final class ElectionRetryTest {
   }
 
   @Test
+  void doesNotWarnAboutShortWait() throws IOException {
+    assertEquals("", run(ErrorCode.NO_LEADER, "/v1/nodes", "node ls").err());
+  }
+
+  @Test
   void retriesReadAndWarnsOnce() throws IOException {
+    failures = 6;
     CliResult result = run(ErrorCode.NO_LEADER, "/v1/nodes", "node ls");
     assertTrue(result.out().contains("pi1"), result::toString);
     assertEquals("warning: the leader is unavailable; retrying for up to 30s\n", result.err());

@@ -48,6 +48,9 @@ public final class ApiClient implements AutoCloseable {
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
+  /** A short wait is normal, for example for the first leader of a new cluster. */
+  private static final int SILENT_RETRIES = 4;
+
   private final ApiTransport transport;
   private final Consumer<String> warnings;
   private final Duration retryTimeout;
@@ -169,7 +172,7 @@ public final class ApiClient implements AutoCloseable {
         call.endpoint().idempotent()
             || "true".equals(call.query().get(ApiParameters.DRY_RUN.name()));
     long deadline = System.nanoTime() + retryTimeout.toNanos();
-    while (true) {
+    for (int retries = 0; ; retries++) {
       String method = call.endpoint().method();
       try {
         ClientResponse response = transport.call(method, target.toString(), body, TIMEOUT);
@@ -184,8 +187,10 @@ public final class ApiClient implements AutoCloseable {
           throw connectionLost(method, target, e);
         }
       }
-      warnings.accept(
-          "the leader is unavailable; retrying for up to " + retryTimeout.toSeconds() + "s");
+      if (retries >= SILENT_RETRIES) {
+        warnings.accept(
+            "the leader is unavailable; retrying for up to " + retryTimeout.toSeconds() + "s");
+      }
       UnreachableRetry.pause(RETRY_DELAY);
     }
   }
