@@ -22,6 +22,7 @@ import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
 import org.personalcontainers.agent.docker.DockerVolumeEndpoint;
 import org.personalcontainers.agent.docker.DockerVolumeReader;
+import org.personalcontainers.agent.exec.ExecEndpoint;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
@@ -295,7 +296,10 @@ final class Agent implements AutoCloseable {
 
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {
     ManagerMembershipProxy membership = new ManagerMembershipProxy(manager, paths.managerSocket());
+    ExecEndpoint exec = new ExecEndpoint(paths.dockerSocket());
     return new AgentRouter(authorizer)
+        .route(AgentAuthorizer.Permission.EXECUTE, "POST /v1/exec", exec::start)
+        .route(AgentAuthorizer.Permission.EXECUTE, "POST /v1/exec/input", exec::input)
         .route(AgentAuthorizer.Permission.OBSERVE, "GET /v1/node", request -> agentInfo())
         .route(
             AgentAuthorizer.Permission.OBSERVE,

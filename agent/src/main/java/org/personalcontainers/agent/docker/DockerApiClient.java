@@ -25,13 +25,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.RequestNotSentException;
+import org.personalcontainers.transport.http.StreamedResponse;
 
 /**
  * The agent's Docker client. It runs docker-java's typed commands, and sends raw JSON through the
@@ -206,6 +209,21 @@ public final class DockerApiClient {
             .putHeader("Content-Type", "application/json")
             .bodyBytes(bytes(body))
             .build());
+  }
+
+  /** Sends a request after which Docker uses the connection for the streams of a process. */
+  StreamedResponse attach(String path, JsonNode body) throws IOException {
+    try (BoundedHttpClient client = BoundedHttpClient.unix(socket)) {
+      Map<String, String> headers = Map.of("Content-Type", "application/json");
+      StreamedResponse response =
+          client.stream("POST", PATH_PREFIX + path, headers, bytes(body), timeout);
+      if (response.status() == 200) {
+        return response;
+      }
+      try (response) {
+        throw new IOException(message(response.readAll(MAX_BYTES, timeout).text()));
+      }
+    }
   }
 
   private DockerApiResponse send(Request request) {

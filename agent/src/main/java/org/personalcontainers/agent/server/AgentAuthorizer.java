@@ -33,7 +33,7 @@ public final class AgentAuthorizer {
   public enum Permission {
     /** Read the node's status. */
     OBSERVE,
-    /** Execute steps and read the swarm join tokens. */
+    /** Execute steps, run commands in containers, and read the swarm join tokens. */
     EXECUTE,
     /** Read the routing information that Traefik uses. */
     ROUTES,

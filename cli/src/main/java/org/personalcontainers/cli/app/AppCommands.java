@@ -3,6 +3,7 @@ package org.personalcontainers.cli.app;
 import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.exec.ExecCommand;
 import org.personalcontainers.core.api.StackList;
 
 /** The {@code pcctl app} command group. */
@@ -28,6 +29,7 @@ public final class AppCommands implements CommandGroup {
         new AppDeployCommand(),
         new AppListCommand(),
         new AppLogsCommand(),
+        ExecCommand.forApps(),
         new AppUpdateCommand(),
         new AppRollbackCommand(),
         new AppRemoveCommand());

@@ -129,9 +129,11 @@ public final class ApiClient implements AutoCloseable {
   }
 
   /** Passes server-sent events to the listener until it returns false or the stream ends. */
-  public <R> void stream(ApiCall<NoBody, R> call, Predicate<R> listener) {
+  public <R> void stream(ApiCall<?, R> call, Predicate<R> listener) {
     String target = new RequestTarget(call.path(), call.query()).toString();
-    try (StreamedResponse response = transport.stream(target, STREAM_TIMEOUT)) {
+    JsonCodec<R> codec = JsonCodec.large(call.endpoint().responseType());
+    try (StreamedResponse response =
+        transport.stream(call.endpoint().method(), target, body(call), STREAM_TIMEOUT)) {
       if (response.status() != 200) {
         throw toException(response.readAll(MAX_ERROR_BYTES, STREAM_TIMEOUT));
       }
@@ -139,7 +141,7 @@ public final class ApiClient implements AutoCloseable {
       while ((line = response.readLine(STREAM_TIMEOUT)).isPresent()) {
         if (line.get().startsWith("data:")) {
           byte[] data = line.get().substring("data:".length()).getBytes(StandardCharsets.UTF_8);
-          if (!listener.test(read(data, call.endpoint().responseType()))) {
+          if (!listener.test(decode(data, codec))) {
             return;
           }
         }
@@ -150,8 +152,12 @@ public final class ApiClient implements AutoCloseable {
   }
 
   private <R> R read(byte[] body, Class<R> type) {
+    return type == NoBody.class ? type.cast(NoBody.INSTANCE) : decode(body, JsonCodec.large(type));
+  }
+
+  private <R> R decode(byte[] body, JsonCodec<R> codec) {
     try {
-      return type == NoBody.class ? type.cast(NoBody.INSTANCE) : JsonCodec.large(type).read(body);
+      return codec.read(body);
     } catch (DecodeException e) {
       throw CliException.failed(
           "cannot parse the response from "
@@ -162,11 +168,14 @@ public final class ApiClient implements AutoCloseable {
     }
   }
 
-  private <Q> ClientResponse exchange(ApiCall<Q, ?> call) {
-    byte[] body =
-        call.body()
-            .map(value -> JsonCodec.of(call.endpoint().requestType()).write(value))
-            .orElse(EMPTY_BODY);
+  private static <Q> byte[] body(ApiCall<Q, ?> call) {
+    return call.body()
+        .map(value -> JsonCodec.of(call.endpoint().requestType()).write(value))
+        .orElse(EMPTY_BODY);
+  }
+
+  private ClientResponse exchange(ApiCall<?, ?> call) {
+    byte[] body = body(call);
     RequestTarget target = new RequestTarget(call.path(), call.query());
     boolean repeatable =
         call.endpoint().idempotent()
@@ -231,7 +240,11 @@ public final class ApiClient implements AutoCloseable {
   }
 
   private CliException toException(ClientResponse response) {
-    ApiError error = parseError(response);
+    return toException(parseError(response));
+  }
+
+  /** Converts an error that arrived in a response or in a stream. */
+  public static CliException toException(ApiError error) {
     StringJoiner lines = new StringJoiner("\n");
     lines.add(error.message());
     error

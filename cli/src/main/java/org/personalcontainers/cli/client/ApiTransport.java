@@ -19,8 +19,9 @@ interface ApiTransport {
   /** Sends a request like {@link BoundedHttpClient#call(String, String, byte[], Duration)}. */
   ClientResponse call(String method, String path, byte[] body, Duration timeout) throws IOException;
 
-  /** Sends a GET request for a streamed response. */
-  StreamedResponse stream(String path, Duration timeout) throws IOException;
+  /** Sends a request for a streamed response. */
+  StreamedResponse stream(String method, String path, byte[] body, Duration timeout)
+      throws IOException;
 
   /** Called with every cluster status that the client receives. */
   void updateManagers(ClusterStatus status);
@@ -41,8 +42,9 @@ interface ApiTransport {
     }
 
     @Override
-    public StreamedResponse stream(String path, Duration timeout) throws IOException {
-      return httpClient.stream("GET", path, Map.of(), new byte[0], timeout);
+    public StreamedResponse stream(String method, String path, byte[] body, Duration timeout)
+        throws IOException {
+      return httpClient.stream(method, path, Map.of(), body, timeout);
     }
 
     @Override

@@ -99,13 +99,14 @@ final class FailoverTransport implements ApiTransport {
 
   /** Tries one manager. If that fails, the next call tries the next manager. */
   @Override
-  public StreamedResponse stream(String path, Duration timeout) throws IOException {
+  public StreamedResponse stream(String method, String path, byte[] body, Duration timeout)
+      throws IOException {
     String url = name();
     boolean accepted = false;
     try {
       StreamedResponse response =
           clients.computeIfAbsent(url, clientFactory).stream(
-              "GET", path, Map.of(), new byte[0], CONNECT_TIMEOUT);
+              method, path, Map.of(), body, method.equals("GET") ? CONNECT_TIMEOUT : timeout);
       accepted = !FAILOVER_STATUSES.contains(response.status());
       return response;
     } finally {

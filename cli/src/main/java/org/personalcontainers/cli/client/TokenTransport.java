@@ -82,8 +82,9 @@ final class TokenTransport implements ApiTransport {
   }
 
   @Override
-  public StreamedResponse stream(String path, Duration timeout) throws IOException {
-    return httpClient.stream("GET", path, headers, new byte[0], timeout);
+  public StreamedResponse stream(String method, String path, byte[] body, Duration timeout)
+      throws IOException {
+    return httpClient.stream(method, path, headers, body, timeout);
   }
 
   @Override

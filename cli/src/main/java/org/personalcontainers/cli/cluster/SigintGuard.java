@@ -1,6 +1,9 @@
 package org.personalcontainers.cli.cluster;
 
-import java.lang.reflect.Proxy;
+import static org.personalcontainers.cli.command.SignalHandlers.handler;
+import static org.personalcontainers.cli.command.SignalHandlers.raise;
+import static org.personalcontainers.cli.command.SignalHandlers.setHandler;
+
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -44,55 +47,6 @@ record SigintGuard(Object previousHandler) implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       var _ = setHandler(MARKER_SIGNAL, previous);
-    }
-  }
-
-  static Object handler(Runnable action) {
-    return invoke(
-        () ->
-            Proxy.newProxyInstance(
-                SigintGuard.class.getClassLoader(),
-                new Class<?>[] {Class.forName("sun.misc.SignalHandler")},
-                (_, _, _) -> {
-                  action.run();
-                  return null;
-                }));
-  }
-
-  /** Installs a signal handler and returns the previous one. */
-  static Object setHandler(String name, Object handler) {
-    return invoke(
-        () ->
-            signal()
-                .getMethod("handle", signal(), Class.forName("sun.misc.SignalHandler"))
-                .invoke(null, signal(name), handler));
-  }
-
-  static void raise(String name) {
-    invoke(() -> signal().getMethod("raise", signal()).invoke(null, signal(name)));
-  }
-
-  private static Object signal(String name) throws ReflectiveOperationException {
-    return signal().getConstructor(String.class).newInstance(name);
-  }
-
-  private static Class<?> signal() throws ReflectiveOperationException {
-    return Class.forName("sun.misc.Signal");
-  }
-
-  private interface ReflectiveCall {
-    Object get() throws ReflectiveOperationException;
-  }
-
-  /**
-   * Uses reflection, because direct use of sun.misc causes a compiler warning, which fails the
-   * build.
-   */
-  private static Object invoke(ReflectiveCall call) {
-    try {
-      return call.get();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JVM does not support signal handlers", e);
     }
   }
 }

@@ -10,7 +10,7 @@ import org.personalcontainers.core.spec.tree.FileProblem;
 public final class CliException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final ExitCode code;
+  private final transient ExitCode code;
   private final transient List<String> problems;
 
   private CliException(ExitCode code, String message) {

@@ -1,7 +1,7 @@
 package org.personalcontainers.cli.secret;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -172,14 +172,11 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
 
   /** Watches the stacks one at a time; the cluster updates them independently. */
   private ExitCode watch(SetSecretResult change) {
-    EnumSet<ExitCode> codes = EnumSet.of(ExitCode.SUCCESS);
-    change.stacks().forEach(updated -> codes.add(watch(updated)));
-    return codes.contains(ExitCode.FAILURE)
-        ? ExitCode.FAILURE
-        : codes.stream()
-            .filter(code -> code != ExitCode.SUCCESS)
-            .findFirst()
-            .orElse(ExitCode.SUCCESS);
+    return change.stacks().stream()
+        .map(this::watch)
+        .filter(code -> code != ExitCode.SUCCESS)
+        .min(Comparator.comparingInt(ExitCode::number))
+        .orElse(ExitCode.SUCCESS);
   }
 
   /**

@@ -3,6 +3,7 @@ package org.personalcontainers.cli.stack;
 import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.exec.ExecCommand;
 
 /** The {@code pcctl stack} command group. */
 public final class StackCommands implements CommandGroup {
@@ -26,6 +27,7 @@ public final class StackCommands implements CommandGroup {
         new StackListCommand(),
         new StackPsCommand(),
         new StackLogsCommand(),
+        ExecCommand.forStacks(),
         new StackStartCommand(),
         new StackStopCommand(),
         new StackRollbackCommand(),

@@ -6,6 +6,7 @@ import static org.personalcontainers.cli.cluster.SigintGuard.SIGINT;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.personalcontainers.cli.command.SignalHandlers;
 
 /** Signal handlers are global to the JVM, so no other test may run an editor at the same time. */
 @ResourceLock("Ctrl-C")
@@ -14,16 +15,16 @@ final class SigintGuardTest {
   void discardsSigintThatArrivesJustBeforeClose() {
     AtomicInteger received = new AtomicInteger();
     Object previous =
-        SigintGuard.setHandler(SIGINT, SigintGuard.handler(received::incrementAndGet));
+        SignalHandlers.setHandler(SIGINT, SignalHandlers.handler(received::incrementAndGet));
     try {
       for (int attempt = 0; attempt < 1000; attempt++) {
         try (SigintGuard _ = SigintGuard.install()) {
-          SigintGuard.raise(SIGINT);
+          SignalHandlers.raise(SIGINT);
         }
       }
       assertEquals(0, received.get());
     } finally {
-      var _ = SigintGuard.setHandler(SIGINT, previous);
+      var _ = SignalHandlers.setHandler(SIGINT, previous);
     }
   }
 }

@@ -10,6 +10,7 @@ import static org.personalcontainers.core.api.ApiParameters.EVENT_LIMIT;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_SEVERITY;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_SUBJECT;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_TYPE;
+import static org.personalcontainers.core.api.ApiParameters.EXEC_SESSION;
 import static org.personalcontainers.core.api.ApiParameters.FINGERPRINT;
 import static org.personalcontainers.core.api.ApiParameters.FROM_CONTENT;
 import static org.personalcontainers.core.api.ApiParameters.HASH;
@@ -282,6 +283,30 @@ public final class ApiEndpoints {
           .role(DEPLOYER)
           .parameters(STACK, LOG_SERVICE, LOG_TAIL, LOG_SINCE, LOG_FAILED, LOG_AFTER, WAIT)
           .returns(StackLogs.class);
+  public static final ApiEndpoint<ExecRequest, ExecEvent> EXEC =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/exec",
+              "Run a command in a container and stream its output; closing the stream sends SIGHUP"
+                  + " to the command; 403 for a deployer if the stack needs an admin")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(ExecRequest.class)
+          .streams(ExecEvent.class);
+
+  public static final ApiEndpoint<ExecInput, ExecInput.Result> SEND_EXEC_INPUT =
+      declare(
+              "POST",
+              "/v1/exec/{session}",
+              "Send input or the terminal size to an exec session; use the manager and credentials"
+                  + " of its stream; repeat a message that was not accepted; the session ends after"
+                  + " two minutes without a message")
+          .role(DEPLOYER)
+          .routing(Routing.LOCAL)
+          .parameters(EXEC_SESSION)
+          .body(ExecInput.class)
+          .returns(ExecInput.Result.class);
+
   public static final ApiEndpoint<DeployStackRequest, DeployStackResult> DEPLOY_STACK =
       declare("POST", "/v1/stacks/{stack}", "Deploy a stack")
           .role(DEPLOYER)

@@ -51,6 +51,9 @@ public final class ApiParameters {
   public static final ApiParameter<String> TOKEN =
       new ApiParameter<>("token", String.class, "Token ID, not the token itself");
 
+  public static final ApiParameter<String> EXEC_SESSION =
+      new ApiParameter<>("session", String.class, "Session ID from the `started` event");
+
   public static final ApiParameter<Boolean> DRY_RUN =
       new ApiParameter<>(
           "dry_run", Boolean.class, "Validate and preview the change without applying it");

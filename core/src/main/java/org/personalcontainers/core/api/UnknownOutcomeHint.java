@@ -19,6 +19,7 @@ public record UnknownOutcomeHint(String path) {
     Matcher matcher = API_PATH.matcher(path);
     return switch (matcher.matches() ? matcher.group(1) : "") {
       case "stacks" -> checkWith("stack ps " + matcher.group(2));
+      case "exec" -> "the command may have received only part of its input";
       case "secrets" -> checkWith("secret ls");
       case "certificates" -> checkWith("cert ls");
       case "approvals" -> checkWith("cluster approvals");

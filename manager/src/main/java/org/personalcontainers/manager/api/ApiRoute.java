@@ -36,6 +36,13 @@ public record ApiRoute(ApiEndpoint<?, ?> endpoint, Handler<ServerResponse> handl
     return encoding(endpoint, request -> handler.handle(request, decode(codec, request)));
   }
 
+  /** Binds a handler that decodes a request body and returns a stream. */
+  public static <Q> ApiRoute streaming(
+      ApiEndpoint<Q, ?> endpoint, BodyHandler<Q, ServerResponse> handler) {
+    JsonCodec<Q> codec = JsonCodec.of(endpoint.requestType());
+    return new ApiRoute(endpoint, request -> handler.handle(request, decode(codec, request)));
+  }
+
   private static <R> ApiRoute encoding(ApiEndpoint<?, R> endpoint, Handler<R> handler) {
     JsonCodec<R> codec = JsonCodec.large(endpoint.responseType());
     return new ApiRoute(

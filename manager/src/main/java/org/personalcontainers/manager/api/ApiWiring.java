@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.events.EventLog;
@@ -17,6 +19,7 @@ import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.UsageMonitor;
+import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Adapts node admission and the join key repository to the API's interfaces. */
@@ -32,6 +35,7 @@ public final class ApiWiring {
       StackLogSource logs,
       StackTaskLookup.Source tasks,
       DockerVolumeSource volumes,
+      Function<NodeSpec, BoundedHttpClient> agents,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -45,6 +49,7 @@ public final class ApiWiring {
         logs,
         tasks,
         volumes,
+        agents,
         eventLog,
         usage,
         tracer,

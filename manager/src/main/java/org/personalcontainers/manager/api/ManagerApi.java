@@ -8,16 +8,19 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.exec.ExecRelay;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
@@ -29,6 +32,7 @@ import org.personalcontainers.manager.user.UserAuthenticator;
 import org.personalcontainers.manager.user.UserRepository;
 import org.personalcontainers.manager.user.UserRequestException;
 import org.personalcontainers.manager.user.UserService;
+import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -53,6 +57,7 @@ public final class ManagerApi implements RequestHandler {
       StackLogSource logs,
       StackTaskLookup.Source tasks,
       DockerVolumeSource volumes,
+      Function<NodeSpec, BoundedHttpClient> agents,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -86,6 +91,9 @@ public final class ManagerApi implements RequestHandler {
         ApiRoute.of(
             ApiEndpoints.LIST_STACK_TASKS,
             request -> tasks.list(request.path(ApiParameters.STACK))));
+    ExecRelay exec =
+        new ExecRelay(context, tasks, dependencies.agents(), new UserAuthenticator(users)::refresh);
+    routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(new SecretEndpoints(context).all());
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());

@@ -130,6 +130,7 @@ public final class Manager implements AutoCloseable {
                 stacks::logs,
                 stacks::tasks,
                 stacks::volumes,
+                connector(self, paths)::connect,
                 eventLog,
                 usage,
                 tracer,

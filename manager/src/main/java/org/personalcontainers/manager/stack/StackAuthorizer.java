@@ -60,6 +60,16 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
     }
   }
 
+  /** Checks that the caller can run commands in the stack's containers. */
+  public void checkExec(StackName name) {
+    if (caller.role() != UserRole.ADMIN) {
+      reject(
+          "running a command in stack \"" + name + "\"",
+          currentPrivileges(name),
+          "ask an admin to do this");
+    }
+  }
+
   /** Checks that the caller can run this content. */
   public void checkContent(StackName name, RenderedStack content) {
     if (caller.role() != UserRole.ADMIN) {

@@ -26,6 +26,7 @@ import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.FakeUsageSource;
 import org.personalcontainers.manager.usage.UsageMonitor;
+import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.KeyFingerprint;
@@ -52,6 +53,8 @@ public final class ApiFixture implements Admissions, JoinKeyService {
       (node, target) -> {
         throw new IOException("no log source configured");
       };
+
+  private volatile Path agentSocket = Path.of("/nonexistent/agent.sock");
 
   public ApiFixture(FakeClusterAccess cluster) {
     this.cluster = cluster;
@@ -114,6 +117,11 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     volumes = source;
   }
 
+  /** Sends the exec sessions of all nodes to the agent on this socket. */
+  public void setAgentSocket(Path socket) {
+    agentSocket = socket;
+  }
+
   public void advanceClock(Duration duration) {
     now = now.plus(duration);
   }
@@ -135,6 +143,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             (node, target) -> logs.read(node, target),
             (node, stack) -> tasks.read(node, stack),
             (node, withSizes) -> volumes.read(node, withSizes),
+            _ -> BoundedHttpClient.unix(agentSocket),
             eventLog,
             usage,
             tracer,

@@ -66,6 +66,8 @@ class ApiRolesTest {
       deployer POST /v1/stacks/{stack}
       deployer POST /v1/stacks/{stack}/rollback
       deployer POST /v1/stacks/{stack}/stop
+      deployer POST /v1/stacks/{stack}/exec
+      deployer POST /v1/exec/{session}
       deployer POST /v1/stacks/{stack}/start
       deployer DELETE /v1/stacks/{stack}
       deployer POST /v1/certificates/{domain}/renew

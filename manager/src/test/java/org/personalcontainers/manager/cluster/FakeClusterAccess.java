@@ -117,6 +117,10 @@ public final class FakeClusterAccess implements ClusterAccess {
     role = new RaftRole.Follower(leader, 4);
   }
 
+  public synchronized void loseLeader() {
+    role = new RaftRole.NoLeader(5);
+  }
+
   public synchronized void lead() {
     role = new RaftRole.Leader(5);
   }

@@ -4,6 +4,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -226,10 +227,12 @@ final class JettyHandler extends Handler.Abstract {
     }
     try {
       writeHead(result, response);
-      StreamOutput direct = new StreamOutput(response, connection);
+      ServerResponse.StreamBody body = result.streamBody().orElseThrow();
+      StreamOutput direct =
+          new StreamOutput(response, connection, body.writeTimeout().orElse(limits.response()));
       direct.send(false, BufferUtil.EMPTY_BUFFER);
       OutputStream out = new BufferedOutputStream(direct);
-      result.streamBody().orElseThrow().writeTo(out);
+      body.writeTo(out);
       out.flush();
       direct.send(true, BufferUtil.EMPTY_BUFFER);
     } finally {
@@ -241,14 +244,16 @@ final class JettyHandler extends Handler.Abstract {
   private static final class StreamOutput extends OutputStream {
     private final Response response;
     private final ServerConnection connection;
+    private final Duration timeout;
 
-    StreamOutput(Response response, ServerConnection connection) {
+    StreamOutput(Response response, ServerConnection connection, Duration timeout) {
+      this.timeout = timeout;
       this.response = response;
       this.connection = connection;
     }
 
     void send(boolean last, ByteBuffer data) throws IOException {
-      connection.enter(Phase.RESPONSE);
+      connection.enterResponse(timeout);
       Content.Sink.write(response, last, data);
       connection.enter(Phase.HANDLER);
     }
@@ -260,7 +265,9 @@ final class JettyHandler extends Handler.Abstract {
 
     @Override
     public void write(byte[] data, int offset, int length) throws IOException {
-      send(false, ByteBuffer.wrap(data, offset, length));
+      for (int at = 0; at < length; at += WRITE_CHUNK_BYTES) {
+        send(false, ByteBuffer.wrap(data, offset + at, Math.min(WRITE_CHUNK_BYTES, length - at)));
+      }
     }
   }
 

@@ -158,6 +158,14 @@ final class ServerConnection {
     }
   }
 
+  /** Starts the response phase with a deadline other than the server's. */
+  synchronized void enterResponse(Duration timeout) {
+    enter(Phase.RESPONSE);
+    if (!closed && phase == Phase.RESPONSE) {
+      expireIn(timeout);
+    }
+  }
+
   private void expireIn(Duration timeout) {
     deadline.schedule(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }

@@ -38,6 +38,11 @@ public record ServerResponse(
      * @throws InterruptedException if the server is closing
      */
     void writeTo(OutputStream out) throws IOException, InterruptedException;
+
+    /** Returns the time for the client to read one write, if the server's limit does not apply. */
+    default Optional<Duration> writeTimeout() {
+      return Optional.empty();
+    }
   }
 
   public ServerResponse {
@@ -81,6 +86,23 @@ public record ServerResponse(
   /** Returns a 200 response whose body is written while the client reads it. */
   public static ServerResponse stream(String contentType, StreamBody body) {
     return new ServerResponse(200, contentType, new byte[0], Map.of(), Optional.of(body));
+  }
+
+  /** Returns a streamed response for a client that can stop reading for the given time. */
+  public static ServerResponse stream(String contentType, Duration writeTimeout, StreamBody body) {
+    return stream(
+        contentType,
+        new StreamBody() {
+          @Override
+          public void writeTo(OutputStream out) throws IOException, InterruptedException {
+            body.writeTo(out);
+          }
+
+          @Override
+          public Optional<Duration> writeTimeout() {
+            return Optional.of(writeTimeout);
+          }
+        });
   }
 
   /** Returns a copy that has the header. It replaces a default header of the same name. */

@@ -3,9 +3,12 @@ package org.personalcontainers.transport.http;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,6 +38,9 @@ public final class StreamedResponse implements AutoCloseable {
   private final SortedMap<String, List<String>> headers = new TreeMap<>();
   private final InputStream body;
   private final long length;
+  private byte[] lineBuffer = {};
+  private int lineAt;
+  private int lineEnd;
 
   /**
    * Creates a response.
@@ -74,7 +80,28 @@ public final class StreamedResponse implements AutoCloseable {
   }
 
   /**
-   * Returns the next UTF-8 line without its line break, or empty at the end of the body.
+   * Returns a stream to a server that keeps reading after it has responded, as Docker does for a
+   * process's standard input. Closing it leaves the response open. Only for Unix sockets.
+   */
+  public OutputStream hijack() {
+    return new FilterOutputStream(Channels.newOutputStream(channel)) {
+      @Override
+      public void write(byte[] data, int offset, int count) throws IOException {
+        for (int at = 0; at < count; at += READ_BYTES) {
+          out.write(data, offset + at, Math.min(READ_BYTES, count - at));
+        }
+      }
+
+      @Override
+      public void close() throws IOException {
+        channel.shutdownOutput();
+      }
+    };
+  }
+
+  /**
+   * Returns the next UTF-8 line without its line break, or empty at the end of the body. It reads
+   * ahead, so it cannot be combined with the other ways to read the body.
    *
    * @throws java.net.SocketTimeoutException if no line arrives in time; the response is then closed
    * @throws IOException if the connection is lost or the line is longer than 1 MiB
@@ -86,18 +113,33 @@ public final class StreamedResponse implements AutoCloseable {
 
   private Optional<String> nextLine() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
-    int next = body.read();
-    if (next < 0) {
+    if (!fillLineBuffer()) {
       return Optional.empty();
     }
-    for (; next >= 0 && next != '\n'; next = body.read()) {
-      if (line.size() == MAX_LINE_BYTES) {
+    boolean complete = false;
+    while (!complete && fillLineBuffer()) {
+      int start = lineAt;
+      while (lineAt < lineEnd && lineBuffer[lineAt] != '\n') {
+        lineAt++;
+      }
+      line.write(lineBuffer, start, lineAt - start);
+      if (line.size() > MAX_LINE_BYTES) {
         throw new IOException("response has a line longer than " + MAX_LINE_BYTES + " bytes");
       }
-      line.write(next);
+      complete = lineAt++ < lineEnd;
     }
     String text = line.toString(StandardCharsets.UTF_8);
     return Optional.of(text.endsWith("\r") ? text.substring(0, text.length() - 1) : text);
+  }
+
+  /** Returns false at the end of the body. */
+  private boolean fillLineBuffer() throws IOException {
+    if (lineAt >= lineEnd) {
+      lineBuffer = lineBuffer.length == 0 ? new byte[READ_BYTES] : lineBuffer;
+      lineEnd = body.read(lineBuffer);
+      lineAt = 0;
+    }
+    return lineEnd >= 0;
   }
 
   /** Reads the whole body, for example that of an error response. */

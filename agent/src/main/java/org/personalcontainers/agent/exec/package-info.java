@@ -1,0 +1,2 @@
+/** Runs commands in the containers of this node, for pcctl stack exec. */
+package org.personalcontainers.agent.exec;
