@@ -117,8 +117,7 @@ final class AppTest extends ShopStackFixture {
     "shop --internal --memory 512, use a size with a unit",
     "shop --internal --cpus half, invalid CPU limit",
     "shop --internal --env A, expected NAME=VALUE",
-    "shop --internal --volume data:/data, expected HOST_PATH:CONTAINER_PATH (named volumes are not"
-        + " supported)",
+    "shop --internal --volume ./data:/data, expected NAME:TARGET or PATH:TARGET",
     "shop --internal --name ../x, stack name",
     "shop --internal --auth me, conflicting options",
     "shop --domain a.example.org --auth me --open, conflicting options",

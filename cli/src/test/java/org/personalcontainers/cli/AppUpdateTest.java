@@ -53,6 +53,13 @@ final class AppUpdateTest extends ShopStackFixture {
   }
 
   @Test
+  void keepsNamedVolumeOnItsNode() throws IOException {
+    succeed(DEPLOY + " -v data:/data");
+    assertEquals(List.of("+ environment.B: b"), changes(succeed(UPDATE + " -e B=b")));
+    assertTrue(documentText("stack/shop/2").contains("org.personalcontainers.node: pi1"));
+  }
+
+  @Test
   void secretVariableStaysSecretWhenItChanges() throws IOException {
     succeed(DEPLOY + " --env-file " + file("shop.env", "URL=swordfish\n"));
     String json = succeed(UPDATE + " -e URL=tuna --dry-run --output json");

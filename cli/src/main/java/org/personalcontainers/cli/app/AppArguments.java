@@ -1,7 +1,6 @@
 package org.personalcontainers.cli.app;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +123,7 @@ final class AppArguments {
   List<String> domainsAndPaths() {
     return Stream.concat(
             domains().stream().map(DomainName::value),
-            mounts().stream().map(mount -> mount.source().value()))
+            mounts().stream().map(mount -> mount.source()))
         .toList();
   }
 
@@ -254,32 +253,24 @@ final class AppArguments {
     variables.put(name, name.toValue(assignment.substring(separator + 1)));
   }
 
-  /**
-   * Only host paths are accepted, because a named Docker volume keeps its data on a single node.
-   */
-  private List<AppSpec.BindMount> mounts() {
-    List<AppSpec.BindMount> mounts = new ArrayList<>();
-    values(AppOptions.VOLUME)
-        .forEach(
-            text -> {
-              int separator = text.indexOf(':');
-              if (separator < 1 || !text.startsWith("/")) {
-                throw CliException.invalidInput(
-                    "invalid value for "
-                        + AppOptions.VOLUME
-                        + ": \""
-                        + text
-                        + "\": expected HOST_PATH:CONTAINER_PATH (named volumes are not"
-                        + " supported)\n"
-                        + "Use a path under /opt/docker and a container path, such as"
-                        + " /opt/docker/services/blog:/data");
-              }
-              mounts.add(
-                  new AppSpec.BindMount(
-                      parse(AppOptions.VOLUME, text.substring(0, separator), HostPath::new),
-                      parse(AppOptions.VOLUME, text.substring(separator + 1), HostPath::new)));
-            });
-    return mounts;
+  private List<AppSpec.Mount> mounts() {
+    return values(AppOptions.VOLUME).map(AppArguments::mount).toList();
+  }
+
+  private static AppSpec.Mount mount(String text) {
+    int separator = text.indexOf(':');
+    if (separator < 1 || text.startsWith(".") || text.startsWith("~")) {
+      throw CliException.invalidInput(
+          "invalid value for %s: \"%s\": expected NAME:TARGET or PATH:TARGET\n"
+                  .formatted(AppOptions.VOLUME, text)
+              + "Use a named volume, such as data:/data, or a path on the shared volume, such as"
+              + " /opt/docker/services/blog:/data");
+    }
+    HostPath target = parse(AppOptions.VOLUME, text.substring(separator + 1), HostPath::new);
+    return parse(
+        AppOptions.VOLUME,
+        text.substring(0, separator),
+        source -> new AppSpec.Mount(source, target));
   }
 
   private int number(String option, int defaultValue) {

@@ -52,7 +52,7 @@ final class AppDeployCommand implements CliCommand {
             List.of(
                 "pcctl app deploy nginx --domain blog.example.org",
                 "pcctl app deploy grafana/grafana --port 3000 --domain stats.example.org",
-                "pcctl app deploy redis --internal --volume /opt/docker/services/redis:/data",
+                "pcctl app deploy redis --internal --volume data:/data",
                 "pcctl app deploy nginx --domain shop.example.org --name shop",
                 "pcctl app deploy nginx --domain blog.example.org -e TZ=UTC --memory 128M",
                 "pcctl app deploy nginx --domain blog.example.org --auth me",

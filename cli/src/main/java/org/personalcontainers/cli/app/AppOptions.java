@@ -65,7 +65,7 @@ final class AppOptions {
             CliOptions.repeatable("FILE", "Read environment variables from a file", ENV_FILE))
         .addOption(
             CliOptions.repeatable(
-                "PATH:TARGET", "Mount a path under /opt/docker into the container", "-v", VOLUME))
+                "SOURCE:TARGET", "Mount a named volume, or a path under /opt/docker", "-v", VOLUME))
         .addOption(
             CliOptions.value(
                 "SIZE", "Memory limit of each container, such as 256M; 0 for no limit", MEMORY))

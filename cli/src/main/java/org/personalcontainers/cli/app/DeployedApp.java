@@ -86,9 +86,7 @@ record DeployedApp(StackName name, String file, Optional<AppSpec> app) {
     }
     Stream<String> existing =
         Stream.concat(
-            app.stream()
-                .flatMap(current -> current.mounts().stream())
-                .map(mount -> mount.source().value()),
+            app.stream().flatMap(current -> current.mounts().stream()).map(AppSpec.Mount::source),
             app.flatMap(AppSpec::web).stream()
                 .flatMap(web -> web.domains().stream())
                 .map(DomainName::value));

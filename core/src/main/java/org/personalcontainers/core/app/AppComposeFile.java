@@ -80,6 +80,7 @@ public final class AppComposeFile {
       lines.add("networks:");
       lines.add("  " + NETWORK + ": {external: true}");
     }
+    addVolumes(lines, app);
     addSettings(lines, app.environment().secrets());
     return String.join("\n", lines) + "\n";
   }
@@ -118,6 +119,19 @@ public final class AppComposeFile {
       lines.add("    volumes:");
       app.mounts()
           .forEach(mount -> lines.add("      - " + escape(mount.source() + ":" + mount.target())));
+    }
+  }
+
+  private static void addVolumes(List<String> lines, AppSpec app) {
+    List<String> names =
+        app.mounts().stream()
+            .filter(AppSpec.Mount::isNamedVolume)
+            .map(AppSpec.Mount::source)
+            .distinct()
+            .toList();
+    if (!names.isEmpty()) {
+      lines.add("volumes:");
+      names.forEach(name -> lines.add("  " + escape(name) + ": {}"));
     }
   }
 

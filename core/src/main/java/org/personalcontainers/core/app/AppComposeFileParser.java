@@ -74,11 +74,10 @@ record AppComposeFileParser(StackName name, YamlNode document) {
     return new AppSpec.Environment(plain, secrets);
   }
 
-  private static AppSpec.BindMount mount(String text) {
+  private static AppSpec.Mount mount(String text) {
     int colon = text.indexOf(':');
-    return new AppSpec.BindMount(
-        new HostPath(text.substring(0, Math.max(colon, 0))),
-        new HostPath(text.substring(colon + 1)));
+    return new AppSpec.Mount(
+        text.substring(0, Math.max(colon, 0)), new HostPath(text.substring(colon + 1)));
   }
 
   private Optional<String> label(String suffix) {

@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.compose.BasicAuthLogin;
+import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.VariableName;
@@ -32,7 +33,7 @@ public record AppSpec(
     Optional<Web> web,
     Environment environment,
     int replicas,
-    List<BindMount> mounts,
+    List<Mount> mounts,
     Limits limits) {
   private static final int MAX_REPLICAS = 1_000;
 
@@ -191,9 +192,18 @@ public record AppSpec(
   }
 
   /**
-   * A bind mount for data that outlives the container.
+   * A mount for data that outlives the container.
    *
-   * @param source a path on a shared volume, or a path local to each node
+   * @param source the name of a volume, or an absolute path on the nodes
    */
-  public record BindMount(HostPath source, HostPath target) {}
+  public record Mount(String source, HostPath target) {
+    public Mount {
+      source =
+          source.startsWith("/") ? new HostPath(source).value() : new ResourceName(source).value();
+    }
+
+    boolean isNamedVolume() {
+      return !source.startsWith("/");
+    }
+  }
 }

@@ -118,8 +118,7 @@ class AppComposeFileTest {
             Optional.of(new UrlPath("/healthz")),
             LOGINS,
             Hsts.DISABLED);
-    AppSpec.BindMount mount =
-        new AppSpec.BindMount(new HostPath("/opt/docker/config/a"), new HostPath("/etc/a"));
+    AppSpec.Mount mount = new AppSpec.Mount("/opt/docker/config/a", new HostPath("/etc/a"));
     AppSpec.Limits limits = new AppSpec.Limits(Optional.of("256M"), Optional.of("0.5"));
     AppSpec app =
         new AppSpec(
