@@ -26,10 +26,12 @@ import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackSource;
+import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 
 /**
@@ -86,6 +88,9 @@ final class AotTrainingManagerApi implements AutoCloseable {
     if (path.equals("/v1/stacks")) {
       return JsonCodec.of(StackList.class).write(stacks());
     }
+    if (path.endsWith("/tasks")) {
+      return JsonCodec.of(StackTasks.class).write(tasks());
+    }
     if (path.endsWith("/source")) {
       StackSource empty = new StackSource("", "", new TreeMap<>(), new TreeMap<>());
       return JsonCodec.of(StackSource.class).write(empty);
@@ -102,6 +107,24 @@ final class AotTrainingManagerApi implements AutoCloseable {
         List.of(
             new StackList.Stack(
                 RUNNING, StackList.State.RUNNING, "", Optional.of(source), List.of(web))));
+  }
+
+  private static StackTasks tasks() {
+    StackTasks.TaskState running = StackTasks.TaskState.RUNNING;
+    return new StackTasks(
+        List.of(
+            new StackTasks.Task(
+                "1",
+                WEB,
+                Optional.of(1),
+                Optional.of(new NodeName("pi1")),
+                "shop:1",
+                running,
+                running,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                Optional.of("1"),
+                Optional.empty())));
   }
 
   private static DeployStackResult change(StackName name) {

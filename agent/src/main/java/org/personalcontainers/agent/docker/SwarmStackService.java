@@ -63,7 +63,10 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
         nonNegative(counts.path("RunningTasks")),
         rollout(service),
         Optional.empty(),
-        SwarmNodeMapper.version(service));
+        SwarmNodeMapper.version(service),
+        Optional.of(spec.path("Mode").path("Replicated").path("Replicas"))
+            .filter(JsonNode::isNumber)
+            .map(SwarmStackService::nonNegative));
   }
 
   static String withoutDigest(String image) {

@@ -4,13 +4,23 @@ import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.exec.ExecCommand;
+import org.personalcontainers.cli.stack.StackHistoryCommand;
+import org.personalcontainers.cli.stack.StackKind;
+import org.personalcontainers.cli.stack.StackPsCommand;
+import org.personalcontainers.cli.stack.StackRestartCommand;
+import org.personalcontainers.cli.stack.StackRollbackCommand;
+import org.personalcontainers.cli.stack.StackScaleCommand;
+import org.personalcontainers.cli.stack.StackShowCommand;
+import org.personalcontainers.cli.stack.StackStartCommand;
+import org.personalcontainers.cli.stack.StackStopCommand;
+import org.personalcontainers.cli.stack.StackTables;
 import org.personalcontainers.core.api.StackList;
 
 /** The {@code pcctl app} command group. */
 public final class AppCommands implements CommandGroup {
   /** Returns true if the stack was created with {@code pcctl app deploy}. */
   public static boolean isApp(StackList.Stack stack) {
-    return AppListCommand.isApp(stack);
+    return StackTables.isApp(stack);
   }
 
   @Override
@@ -28,10 +38,17 @@ public final class AppCommands implements CommandGroup {
     return List.of(
         new AppDeployCommand(),
         new AppListCommand(),
+        new StackPsCommand(StackKind.APP),
+        new StackShowCommand(StackKind.APP),
+        new StackHistoryCommand(StackKind.APP),
         new AppLogsCommand(),
         ExecCommand.forApps(),
         new AppUpdateCommand(),
-        new AppRollbackCommand(),
+        new StackScaleCommand(StackKind.APP),
+        new StackRestartCommand(StackKind.APP),
+        new StackStartCommand(StackKind.APP),
+        new StackStopCommand(StackKind.APP),
+        new StackRollbackCommand(StackKind.APP),
         new AppRemoveCommand());
   }
 }

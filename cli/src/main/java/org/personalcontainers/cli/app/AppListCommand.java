@@ -2,6 +2,7 @@ package org.personalcontainers.cli.app;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;
@@ -20,9 +21,6 @@ import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl app ls}. */
 final class AppListCommand implements CliCommand {
-  /** The prefix of the source file name of a stack that was generated from an app. */
-  private static final String SOURCE_PREFIX = "app ";
-
   @Override
   public String name() {
     return "ls";
@@ -48,24 +46,26 @@ final class AppListCommand implements CliCommand {
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       StackList all = client.send(ApiEndpoints.LIST_STACKS);
       StackList apps =
-          new StackList(all.hash(), all.stacks().stream().filter(AppListCommand::isApp).toList());
+          new StackList(all.hash(), all.stacks().stream().filter(StackTables::isApp).toList());
       new ResponseOutput<>(codec, apps, List.of(table(apps)))
           .print(console.out(), OutputFormat.of(args));
       return ExitCode.SUCCESS;
     }
   }
 
-  static boolean isApp(StackList.Stack stack) {
-    return stack.source().filter(source -> source.file().startsWith(SOURCE_PREFIX)).isPresent();
-  }
-
   private static TextTable table(StackList apps) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NAME", "STATUS", "IMAGE", "MESSAGE"));
+    rows.add(List.of("NAME", "STATUS", "REPLICAS", "IMAGE", "URL", "MESSAGE"));
     for (StackList.Stack app : apps.stacks()) {
-      String image =
-          app.source().map(source -> source.file().substring(SOURCE_PREFIX.length())).orElse("");
-      rows.add(List.of(app.name().value(), StackTables.label(app.state()), image, note(app)));
+      Optional<StackList.Service> service = app.services().stream().findFirst();
+      rows.add(
+          List.of(
+              app.name().value(),
+              StackTables.status(app),
+              service.map(found -> found.running() + "/" + found.desired()).orElse(""),
+              service.map(StackList.Service::image).orElse(""),
+              String.join(", ", app.urls()),
+              note(app)));
     }
     return new TextTable(rows);
   }

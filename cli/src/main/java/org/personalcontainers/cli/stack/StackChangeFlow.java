@@ -25,6 +25,7 @@ import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.api.StackSource;
+import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.json.JsonCodec;
@@ -308,6 +309,11 @@ public record StackChangeFlow(
       CliConsole console,
       Goal goal,
       ApiEndpoint<NoBody, DeployStackResult> endpoint) {
+    return runNamed(args, console, goal, endpoint.call());
+  }
+
+  static ExitCode runNamed(
+      ParseResult args, CliConsole console, Goal goal, ApiCall<?, DeployStackResult> endpoint) {
     StackName name = parseName(args.matchedPositionalValue(0, ""));
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       StackChangeFlow flow = new StackChangeFlow(client, args, console, name, goal);

@@ -25,12 +25,16 @@ public final class StackCommands implements CommandGroup {
         new StackDiffCommand(),
         new StackCheckCommand(),
         new StackListCommand(),
-        new StackPsCommand(),
+        new StackPsCommand(StackKind.STACK),
+        new StackShowCommand(StackKind.STACK),
+        new StackHistoryCommand(StackKind.STACK),
         new StackLogsCommand(),
         ExecCommand.forStacks(),
-        new StackStartCommand(),
-        new StackStopCommand(),
-        new StackRollbackCommand(),
+        new StackScaleCommand(StackKind.STACK),
+        new StackRestartCommand(StackKind.STACK),
+        new StackStartCommand(StackKind.STACK),
+        new StackStopCommand(StackKind.STACK),
+        new StackRollbackCommand(StackKind.STACK),
         new StackRemoveCommand());
   }
 }

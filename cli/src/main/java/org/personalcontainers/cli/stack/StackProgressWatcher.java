@@ -183,7 +183,7 @@ public final class StackProgressWatcher {
 
   private Optional<ExitCode> result(State state, Duration elapsed, StackList.Stack stack) {
     return switch (state) {
-      case RUNNING ->
+      case RUNNING, MODIFIED ->
           monitorPeriod.isPassed(elapsed) ? Optional.of(ExitCode.SUCCESS) : Optional.empty();
       case ROLLED_BACK ->
           hasFailureReason(stack) || elapsed.compareTo(REASON_TIMEOUT) >= 0

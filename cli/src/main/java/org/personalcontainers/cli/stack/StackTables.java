@@ -14,6 +14,7 @@ public final class StackTables {
   public static String label(StackList.State state) {
     return switch (state) {
       case RUNNING -> "Running";
+      case MODIFIED -> "Modified";
       case STARTING -> "Starting";
       case FAILED -> "Failed";
       case ROLLED_BACK -> "Rolled back";
@@ -22,6 +23,20 @@ public final class StackTables {
       case UNMANAGED -> "Unmanaged";
       case UNKNOWN -> "Unknown";
     };
+  }
+
+  /** Returns whether the stack was created with pcctl app deploy. */
+  public static boolean isApp(StackList.Stack stack) {
+    return stack.source().filter(source -> source.file().startsWith("app ")).isPresent();
+  }
+
+  /** A stack whose services are all scaled to 0 runs as deployed, but has no containers. */
+  public static String status(StackList.Stack stack) {
+    boolean isIdle =
+        !stack.services().isEmpty()
+            && stack.services().stream()
+                .allMatch(service -> service.state() == StackList.State.STOPPED);
+    return label(isIdle ? StackList.State.STOPPED : stack.state());
   }
 
   static TextTable stacks(StackList stacks) {
@@ -35,7 +50,7 @@ public final class StackTables {
       rows.add(
           List.of(
               stack.name().value(),
-              label(stack.state()),
+              status(stack),
               running + "/" + stack.services().size(),
               stack.source().map(source -> source.by() + ", " + source.file()).orElse(""),
               stack.note()));

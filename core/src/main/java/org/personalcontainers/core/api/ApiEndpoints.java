@@ -27,6 +27,7 @@ import static org.personalcontainers.core.api.ApiParameters.REJECT_OLD_REVISION;
 import static org.personalcontainers.core.api.ApiParameters.REVISION;
 import static org.personalcontainers.core.api.ApiParameters.SECRET;
 import static org.personalcontainers.core.api.ApiParameters.STACK;
+import static org.personalcontainers.core.api.ApiParameters.STACK_REVISION;
 import static org.personalcontainers.core.api.ApiParameters.TOKEN;
 import static org.personalcontainers.core.api.ApiParameters.USER;
 import static org.personalcontainers.core.api.ApiParameters.WAIT;
@@ -273,6 +274,19 @@ public final class ApiEndpoints {
           .role(DEPLOYER)
           .parameters(STACK)
           .returns(StackSource.class);
+  public static final ApiEndpoint<NoBody, StackDetails> GET_STACK =
+      declare(
+              "GET",
+              "/v1/stacks/{stack}",
+              "Get the file, settings and URLs of a stack's current revision")
+          .role(DEPLOYER)
+          .parameters(STACK, STACK_REVISION)
+          .returns(StackDetails.class);
+  public static final ApiEndpoint<NoBody, StackHistory> GET_STACK_HISTORY =
+      declare("GET", "/v1/stacks/{stack}/history", "List the revisions of a stack")
+          .role(VIEWER)
+          .parameters(STACK)
+          .returns(StackHistory.class);
   public static final ApiEndpoint<NoBody, StackTasks> LIST_STACK_TASKS =
       declare("GET", "/v1/stacks/{stack}/tasks", "List the tasks of a stack")
           .role(VIEWER)
@@ -316,7 +330,19 @@ public final class ApiEndpoints {
   public static final ApiEndpoint<NoBody, DeployStackResult> ROLLBACK_STACK =
       declare("POST", "/v1/stacks/{stack}/rollback", "Redeploy the previous revision of a stack")
           .role(DEPLOYER)
-          .parameters(STACK, FROM_CONTENT, DRY_RUN)
+          .parameters(STACK, STACK_REVISION, FROM_CONTENT, DRY_RUN)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<ScaleStackRequest, DeployStackResult> SCALE_STACK =
+      declare("POST", "/v1/stacks/{stack}/scale", "Set the number of replicas of services")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(ScaleStackRequest.class)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<RestartStackRequest, DeployStackResult> RESTART_STACK =
+      declare("POST", "/v1/stacks/{stack}/restart", "Replace containers with a rolling update")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(RestartStackRequest.class)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<NoBody, DeployStackResult> STOP_STACK =
       declare("POST", "/v1/stacks/{stack}/stop", "Stop a stack and keep its revisions and volumes")

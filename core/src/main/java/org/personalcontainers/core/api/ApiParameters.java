@@ -104,6 +104,12 @@ public final class ApiParameters {
   public static final ApiParameter<Boolean> NAMED_VOLUMES =
       new ApiParameter<>(
           "named", Boolean.class, "Also list the named Docker volumes of all nodes, with sizes");
+  public static final ApiParameter<Long> STACK_REVISION =
+      new ApiParameter<>(
+          "revision",
+          Long.class,
+          "Use this revision of the stack instead of the default",
+          "to list revisions, run: pcctl stack history STACK");
   public static final ApiParameter<Boolean> CREATE_ONLY =
       new ApiParameter<>("create_only", Boolean.class, "Return 409 if the secret exists");
   public static final ApiParameter<String> LOG_SERVICE =

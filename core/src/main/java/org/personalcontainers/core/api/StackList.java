@@ -21,11 +21,24 @@ public record StackList(String hash, List<Stack> stacks) {
    * One stack.
    *
    * @param note why it is not running; empty if it is running or the reason is unknown
+   * @param urls the HTTPS URLs of the revision that runs
    */
   public record Stack(
-      StackName name, State state, String note, Optional<Source> source, List<Service> services) {
+      StackName name,
+      State state,
+      String note,
+      Optional<Source> source,
+      List<Service> services,
+      List<String> urls) {
     public Stack {
       services = List.copyOf(services);
+      urls = List.copyOf(urls);
+    }
+
+    /** For a stack without URLs. */
+    public Stack(
+        StackName name, State state, String note, Optional<Source> source, List<Service> services) {
+      this(name, state, note, source, services, List.of());
     }
   }
 
@@ -39,6 +52,8 @@ public record StackList(String hash, List<Stack> stacks) {
   public enum State {
     /** Everything is running as deployed. */
     RUNNING,
+    /** A service was scaled with Docker, so it does not run as deployed. */
+    MODIFIED,
     /** The deployment is in progress. */
     STARTING,
     /** Some containers fail to start, and swarm keeps retrying. */

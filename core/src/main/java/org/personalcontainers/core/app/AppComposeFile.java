@@ -26,7 +26,8 @@ public final class AppComposeFile {
   /** The network that connects the ingress to the services behind it. */
   public static final String NETWORK = "proxy_traefik";
 
-  static final String SERVICE = "app";
+  /** The name of an app's only service. */
+  public static final String SERVICE = "app";
 
   /**
    * With start-first updates, swarm counts the old containers when it places the new ones and

@@ -12,6 +12,7 @@ import org.personalcontainers.core.compose.ContentHash;
  * @param running the number of running tasks
  * @param error why a task exited or failed to start, if fewer tasks run than desired
  * @param version increases with every change to the service
+ * @param replicas the number of replicas in the service's spec; empty for global services and jobs
  */
 public record ServiceStatus(
     String image,
@@ -20,7 +21,8 @@ public record ServiceStatus(
     int running,
     Rollout rollout,
     Optional<String> error,
-    long version) {
+    long version,
+    Optional<Integer> replicas) {
   /** The state of the last update. */
   public enum Rollout {
     /** There was no update, or it has completed. */
@@ -48,7 +50,8 @@ public record ServiceStatus(
 
   /** Returns a builder for a healthy service with one task. */
   public static Builder builder(String image) {
-    return new ServiceStatus(image, Optional.empty(), 1, 1, Rollout.STEADY, Optional.empty(), 1)
+    return new ServiceStatus(
+            image, Optional.empty(), 1, 1, Rollout.STEADY, Optional.empty(), 1, Optional.empty())
         .toBuilder();
   }
 
@@ -65,6 +68,7 @@ public record ServiceStatus(
     private Rollout rollout;
     private Optional<String> error;
     private long version;
+    private Optional<Integer> replicas;
 
     private Builder(ServiceStatus from) {
       image = from.image;
@@ -74,6 +78,7 @@ public record ServiceStatus(
       rollout = from.rollout;
       error = from.error;
       version = from.version;
+      replicas = from.replicas;
     }
 
     public Builder image(String value) {
@@ -111,8 +116,13 @@ public record ServiceStatus(
       return this;
     }
 
+    public Builder replicas(Optional<Integer> value) {
+      replicas = value;
+      return this;
+    }
+
     public ServiceStatus build() {
-      return new ServiceStatus(image, content, desired, running, rollout, error, version);
+      return new ServiceStatus(image, content, desired, running, rollout, error, version, replicas);
     }
   }
 }

@@ -17,6 +17,8 @@ import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.RestartStackRequest;
+import org.personalcontainers.core.api.ScaleStackRequest;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.compose.ContentHash;
@@ -29,6 +31,8 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.stack.DeployRequestParser;
+import org.personalcontainers.manager.stack.ServiceOverrider;
+import org.personalcontainers.manager.stack.StackHistoryView;
 import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.manager.stack.StackStartStop;
@@ -44,6 +48,10 @@ record StackEndpoints(ApiContext context) {
     return List.of(
         ApiRoute.of(ApiEndpoints.LIST_STACKS, this::list),
         ApiRoute.of(ApiEndpoints.GET_STACK_SOURCE, this::source),
+        ApiRoute.of(ApiEndpoints.GET_STACK, request -> historyView(request).details(request)),
+        ApiRoute.of(ApiEndpoints.GET_STACK_HISTORY, request -> historyView(request).history()),
+        ApiRoute.of(ApiEndpoints.SCALE_STACK, this::scale),
+        ApiRoute.of(ApiEndpoints.RESTART_STACK, this::restart),
         ApiRoute.of(ApiEndpoints.DEPLOY_STACK, this::deploy),
         ApiRoute.of(ApiEndpoints.ROLLBACK_STACK, this::rollback),
         ApiRoute.of(
@@ -97,7 +105,12 @@ record StackEndpoints(ApiContext context) {
             .findFirst();
     return stack.state() == StackList.State.STARTING && reason.isPresent()
         ? new StackList.Stack(
-            stack.name(), stack.state(), reason.get(), stack.source(), stack.services())
+            stack.name(),
+            stack.state(),
+            reason.get(),
+            stack.source(),
+            stack.services(),
+            stack.urls())
         : stack;
   }
 
@@ -153,6 +166,26 @@ record StackEndpoints(ApiContext context) {
     StackName name = apiRequest.path(ApiParameters.STACK);
     DeployStackResult change = new StackUpdater(context, name).rollback(apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_ROLLED_BACK, "rolled back");
+    return change;
+  }
+
+  private StackHistoryView historyView(ApiRequest apiRequest) {
+    return new StackHistoryView(context, apiRequest.path(ApiParameters.STACK));
+  }
+
+  private DeployStackResult scale(ApiRequest apiRequest, ScaleStackRequest request)
+      throws InterruptedException {
+    StackName name = apiRequest.path(ApiParameters.STACK);
+    DeployStackResult change = new ServiceOverrider(context, name).scale(request, apiRequest);
+    recordEvent(apiRequest, change, EventType.STACK_SCALED, "scaled");
+    return change;
+  }
+
+  private DeployStackResult restart(ApiRequest apiRequest, RestartStackRequest request)
+      throws InterruptedException {
+    StackName name = apiRequest.path(ApiParameters.STACK);
+    DeployStackResult change = new ServiceOverrider(context, name).restart(request, apiRequest);
+    recordEvent(apiRequest, change, EventType.STACK_RESTARTED, "restarted");
     return change;
   }
 

@@ -203,7 +203,9 @@ public record SpecStackDeployer(
                   before,
                   VolumePlacement.fromRecords(planningInput.apply(state), repository))
               .parse(request, attribution)
-              .revision();
+              .revision()
+              .withOverrides(before.map(StackRevision::overrides).orElseGet(TreeMap::new))
+              .withCause("cluster.yml");
       retention.checkQuota(revision);
       return repository
           .resolveSecrets(name, revision)

@@ -1,12 +1,16 @@
 package org.personalcontainers.manager.stack;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.RestartStackRequest;
+import org.personalcontainers.core.api.ScaleStackRequest;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
@@ -18,6 +22,8 @@ import org.personalcontainers.manager.cluster.RequestContext;
  * image or the restart marker of some services. It needs none of the user's files.
  */
 public record ServiceOverrider(ApiContext context, StackName name) {
+  private static final int MAX_REPLICAS = 1000;
+
   /**
    * Adds the changes to the overrides that the stack already has. If the last deployment failed,
    * they apply to the revision that still runs. The caller records the event.
@@ -29,59 +35,118 @@ public record ServiceOverrider(ApiContext context, StackName name) {
   public DeployStackResult apply(
       Map<ServiceName, ServiceOverride> changes, String cause, RequestContext request)
       throws InterruptedException {
-    return apply(base(request), changes, cause, List.of(), request);
+    StackRevision next = next(request);
+    changes.keySet().forEach(service -> resolve(next, service));
+    StackRevision revision = next.withOverrides(changes).withCause(cause);
+    // Rejects an invalid image reference.
+    revision.renderedServices();
+    return submit(revision, List.of(), request);
   }
 
-  /** The revision to change, and the number of the revision that will replace it. */
-  private record Target(StackRevision revision, int nextNumber) {}
+  public DeployStackResult scale(ScaleStackRequest scale, RequestContext request)
+      throws InterruptedException {
+    StackRevision next = next(request);
+    if (scale.replicas().isEmpty()) {
+      throw ApiException.badRequest("no service to scale", "name at least one service");
+    }
+    RenderedServices services = next.renderedServices();
+    Map<ServiceName, ServiceOverride> changes = new TreeMap<>();
+    List<String> counts = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    scale
+        .replicas()
+        .forEach(
+            (requested, count) -> {
+              ServiceName service = resolve(next, requested);
+              checkScalable(services, service, count);
+              changes.put(service, ServiceOverride.ofReplicas(count));
+              counts.add(service + "=" + count);
+              if (count > 1 && services.hasNamedVolume(service)) {
+                warnings.add(
+                    "the %d replicas of service %s will write to the same named volume, which can corrupt a database"
+                        .formatted(count, service));
+              }
+            });
+    return submit(
+        next.withOverrides(changes).withCause("scale " + String.join(" ", counts)),
+        warnings,
+        request);
+  }
 
-  private Target base(RequestContext request) {
+  private void checkScalable(RenderedServices services, ServiceName service, int count) {
+    if (count < 0 || count > MAX_REPLICAS) {
+      throw ApiException.badRequest(
+          "invalid number of replicas for service \"%s\": %d".formatted(service, count),
+          "use a number from 0 to " + MAX_REPLICAS);
+    }
+    if (services.replicas(service).isEmpty()) {
+      throw ApiException.unprocessable(
+          "cannot scale service \"%s\" because its mode is %s"
+              .formatted(service, services.mode(service)),
+          "change deploy.mode or deploy.placement in the compose file, and deploy it again");
+    }
+  }
+
+  /** Restarts jobs only if they are named, because they would run again. */
+  public DeployStackResult restart(RestartStackRequest restart, RequestContext request)
+      throws InterruptedException {
+    StackRevision next = next(request);
+    RenderedServices rendered = next.renderedServices();
+    List<ServiceName> named =
+        restart.services().stream().map(service -> resolve(next, service)).distinct().toList();
+    List<ServiceName> services =
+        named.isEmpty()
+            ? next.services().keySet().stream()
+                .filter(service -> !rendered.mode(service).endsWith("-job"))
+                .toList()
+            : named;
+    if (services.isEmpty()) {
+      throw ApiException.unprocessable(
+          "stack \"" + name + "\" has only jobs",
+          "to run a job again, run: pcctl stack restart " + name + " SERVICE");
+    }
+    Map<ServiceName, ServiceOverride> changes = new TreeMap<>();
+    services.forEach(service -> changes.put(service, ServiceOverride.ofRestart(next.number())));
+    String cause =
+        "restart" + named.stream().map(service -> " " + service).collect(Collectors.joining());
+    return submit(next.withOverrides(changes).withCause(cause), List.of(), request);
+  }
+
+  /** Returns a copy of the running revision with the next number. */
+  private StackRevision next(RequestContext request) {
     context.lastPass();
     StackAuthorizer.of(context, request).checkChange(name);
     // Read first, so that any concurrent deployment is detected at commit time.
-    int next = StackRepository.of(context).nextNumber(name);
+    int number = StackRepository.of(context).nextNumber(name);
     StackUpdater updater = new StackUpdater(context, name);
     StackRevision revision = updater.effectiveRevision().orElseThrow(updater::notManaged);
     if (updater.lookup().running().isEmpty()) {
       throw ApiException.conflict(
           "stack \"" + name + "\" is stopped", "to start it, run: pcctl stack start " + name);
     }
-    return new Target(revision, next);
+    return revision.successor(number, context.attribution(request), "");
   }
 
-  private DeployStackResult apply(
-      Target target,
-      Map<ServiceName, ServiceOverride> changes,
-      String cause,
-      List<String> warnings,
-      RequestContext request)
+  private DeployStackResult submit(
+      StackRevision revision, List<String> warnings, RequestContext request)
       throws InterruptedException {
-    SortedMap<ServiceName, ServiceOverride> overrides =
-        new TreeMap<>(target.revision().overrides());
-    changes.forEach(
-        (service, change) -> {
-          checkExists(target.revision(), service);
-          overrides.merge(service, change, (earlier, later) -> later.after(earlier));
-        });
-    StackRevision revision =
-        target
-            .revision()
-            .withOverrides(overrides, target.nextNumber(), context.attribution(request), cause);
-    // Rejects an invalid image reference.
-    revision.renderedServices();
     StackRevisionRetention.of(context, context.state(), name).checkQuota(revision);
     return new StackUpdater(context, name).submit(revision, warnings, request);
   }
 
-  private void checkExists(StackRevision revision, ServiceName service) {
-    if (!revision.services().containsKey(service)) {
-      throw ApiException.notFound(
-          "stack \"%s\" has no service \"%s\"; available services: %s"
-              .formatted(
-                  name,
-                  service,
-                  NameListFormatter.format(List.copyOf(revision.services().keySet()))),
-          "to list its services, run: pcctl stack ps " + name);
-    }
+  /** Also accepts swarm's name for the service, STACK_SERVICE. */
+  private ServiceName resolve(StackRevision revision, ServiceName service) {
+    List<ServiceName> all = List.copyOf(revision.services().keySet());
+    return all.contains(service)
+        ? service
+        : all.stream()
+            .filter(candidate -> service.value().equals(name + "_" + candidate))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    ApiException.notFound(
+                        "stack \"%s\" has no service \"%s\"; available services: %s"
+                            .formatted(name, service, NameListFormatter.format(all)),
+                        "to list its services, run: pcctl stack ps " + name));
   }
 }

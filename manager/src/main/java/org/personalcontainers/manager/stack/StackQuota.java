@@ -54,6 +54,7 @@ public record StackQuota(
     List<DocumentWrite> all = new ArrayList<>(writes);
     for (DocumentWrite old : evictable(next, fallbacks)) {
       if (!fits(all) && !all.contains(old)) {
+        all.removeIf(write -> write.name().equals(old.name()));
         all.add(old);
       }
     }

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.stack;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ClusterSecret;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -33,7 +35,11 @@ import org.personalcontainers.manager.store.StoredDocument;
 public record StackRepository(
     SortedMap<DocumentName, StoredDocument> documents,
     SortedMap<SecretName, ClusterSecret> secretOverrides) {
-  private static final int MAX_REVISIONS = 5;
+  /** The number of latest revisions that are kept, whatever their cause. */
+  private static final int MAX_REVISIONS = 10;
+
+  /** The number of versions that are kept, however often the stack is scaled or restarted. */
+  private static final int MAX_VERSIONS = 5;
 
   public StackRepository {
     secretOverrides = SortedCopies.copy(secretOverrides);
@@ -82,18 +88,30 @@ public record StackRepository(
 
   /** Returns the stack's revisions, newest first. */
   public List<StackRevision> revisions(StackName stack) {
+    return newestFirst(stack).toList();
+  }
+
+  /** Decodes lazily, because most lookups need only the newest revision. */
+  private Stream<StackRevision> newestFirst(StackName stack) {
     return documents(stack).stream()
-        .flatMap(document -> read(document).stream())
-        .sorted(Comparator.comparingInt(StackRevision::number).reversed())
-        .toList();
+        .sorted(Comparator.comparingInt(StackRepository::number).reversed())
+        .flatMap(document -> read(document).stream());
   }
 
   /**
    * Returns the stored revisions that the leader rolled back, newest first. They are evicted like
-   * other old revisions, and replaced if the same content is deployed again.
+   * other old revisions, and omitted if the same content was deployed again.
    */
   public List<StackRevision> rolledBack(StackName stack) {
-    return revisions(stack).stream().filter(old -> old.rollbackReason().isPresent()).toList();
+    return distinctRevisions(stack).stream()
+        .filter(old -> old.rollbackReason().isPresent())
+        .toList();
+  }
+
+  /** Returns the newest revision of each content, newest first. */
+  List<StackRevision> distinctRevisions(StackName stack) {
+    Set<ContentHash> seen = new HashSet<>();
+    return revisions(stack).stream().filter(old -> seen.add(old.stack().content())).toList();
   }
 
   /** A revision that cannot be decoded is ignored. */
@@ -114,21 +132,19 @@ public record StackRepository(
 
   /** Returns the newest revision that has this content with the current secret values. */
   public Optional<StackRevision> find(StackName stack, ContentHash content) {
-    return revisions(stack).stream()
-        .filter(revision -> hasContent(stack, revision, content))
-        .findFirst();
+    return newestFirst(stack).filter(revision -> hasContent(stack, revision, content)).findFirst();
   }
 
   /** Returns the revision with this number if it is still stored. */
   public Optional<StackRevision> find(StackName stack, int number) {
-    return revisions(stack).stream().filter(revision -> revision.number() == number).findFirst();
+    return newestFirst(stack).filter(revision -> revision.number() == number).findFirst();
   }
 
   /**
    * Returns the running revision, provided that its secrets have not changed since it was deployed.
    */
   public Optional<StackRevision> find(StackName stack, SettledStack running) {
-    return revisions(stack).stream().filter(revision -> runs(stack, revision, running)).findFirst();
+    return newestFirst(stack).filter(revision -> runs(stack, revision, running)).findFirst();
   }
 
   private boolean runs(StackName stack, StackRevision revision, SettledStack running) {
@@ -142,7 +158,7 @@ public record StackRepository(
    * a secret is missing.
    */
   public Optional<StackRevision> current(StackName stack, ContentHash content) {
-    return find(stack, content).or(() -> revisions(stack).stream().findFirst());
+    return find(stack, content).or(() -> newestFirst(stack).findFirst());
   }
 
   private boolean hasContent(StackName stack, StackRevision revision, ContentHash content) {
@@ -181,10 +197,10 @@ public record StackRepository(
   }
 
   /**
-   * Returns the writes that store the revision and evict duplicates and the oldest revisions.
-   * Repeated deployments of one file therefore do not evict the revision that ran before.
+   * Returns the writes that store the revision and evict old ones. The latest revisions are kept,
+   * and so are the latest versions that did not fail.
    *
-   * @param failed the number of a revision that never worked, which is also evicted
+   * @param failed the number of a revision that never worked, which is marked as rolled back
    * @param lastRun the number of the revision that ran last, which is never evicted for its age
    */
   public List<DocumentWrite> writes(
@@ -194,17 +210,31 @@ public record StackRepository(
       Optional<Integer> lastRun) {
     List<DocumentWrite> writes = new ArrayList<>();
     writes.add(revision.write(stack));
-    int others = 0;
+    List<StackRevision> versions = new ArrayList<>(List.of(revision));
+    int count = 1;
     for (StackRevision old : revisions(stack)) {
       Optional<Integer> number = Optional.of(old.number());
-      boolean tooOld = others >= MAX_REVISIONS - 1 && !number.equals(lastRun);
-      if (tooOld || number.equals(failed) || old.hasSameContent(revision)) {
+      boolean hasJustFailed = number.equals(failed) && old.rollbackReason().isEmpty();
+      boolean isNewVersion =
+          !hasJustFailed
+              && old.rollbackReason().isEmpty()
+              && versions.size() < MAX_VERSIONS
+              && versions.stream().noneMatch(old::isSameVersion);
+      if (isNewVersion) {
+        versions.add(old);
+      }
+      if (++count > MAX_REVISIONS && !isNewVersion && !number.equals(lastRun)) {
         delete(StackRevision.name(stack, old.number())).ifPresent(writes::add);
-      } else {
-        others++;
+      } else if (hasJustFailed) {
+        replace(stack, old.rolledBack("swarm rolled back the update")).ifPresent(writes::add);
       }
     }
     return writes;
+  }
+
+  private Optional<DocumentWrite> replace(StackName stack, StackRevision revision) {
+    return Optional.ofNullable(documents.get(StackRevision.name(stack, revision.number())))
+        .map(old -> new DocumentWrite.Put(old.name(), old.revision(), revision.encode()));
   }
 
   private Optional<DocumentWrite> delete(DocumentName name) {

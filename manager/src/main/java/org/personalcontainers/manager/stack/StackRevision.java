@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
@@ -127,20 +128,21 @@ public record StackRevision(
   }
 
   /**
-   * Returns a new revision of the same file with exactly these overrides. Overrides that equal the
-   * file, or whose service does not exist, are dropped.
+   * Returns a copy with the changes added to its overrides. Overrides that equal the file, or whose
+   * service does not exist, are dropped.
    */
-  StackRevision withOverrides(
-      Map<ServiceName, ServiceOverride> overrides,
-      int nextNumber,
-      Attribution attribution,
-      String newCause) {
-    RenderedServices.Overridden result = parse(original()).override(overrides);
+  public StackRevision withOverrides(Map<ServiceName, ServiceOverride> changes) {
+    SortedMap<ServiceName, ServiceOverride> all = new TreeMap<>(overrides());
+    changes.forEach((service, change) -> all.merge(service, change, (old, _) -> change.after(old)));
+    if (all.equals(overrides())) {
+      return this;
+    }
+    RenderedServices.Overridden result = parse(original()).override(all);
     boolean plain = result.overrides().isEmpty();
     return new StackRevision(
-        nextNumber,
-        attribution.at(),
-        attribution.by(),
+        number,
+        at,
+        by,
         file,
         text,
         new RenderedStack(plain ? original() : result.compose(), stack.configs(), stack.secrets()),
@@ -148,10 +150,58 @@ public record StackRevision(
         secrets,
         variables,
         specSettings,
+        rollbackPosition,
+        rollbackReason,
+        cause,
+        plain ? Optional.empty() : Optional.of(new Overridden(original(), result.overrides())));
+  }
+
+  /** Returns a copy with a new number, at the end of the rollback order. */
+  StackRevision successor(int nextNumber, Attribution attribution, String newCause) {
+    return new StackRevision(
+        nextNumber,
+        attribution.at(),
+        attribution.by(),
+        file,
+        text,
+        stack,
+        services,
+        secrets,
+        variables,
+        specSettings,
         Optional.empty(),
         Optional.empty(),
         newCause,
-        plain ? Optional.empty() : Optional.of(new Overridden(original(), result.overrides())));
+        overridden);
+  }
+
+  /** Compares the file and the images. Scaling and restarting do not change the version. */
+  boolean isSameVersion(StackRevision other) {
+    return original().equals(other.original())
+        && overridden(ServiceOverride::image).equals(other.overridden(ServiceOverride::image));
+  }
+
+  /** Compares everything except the restart and restore markers. */
+  boolean runsLike(StackRevision other) {
+    return isSameVersion(other)
+        && overridden(ServiceOverride::replicas)
+            .equals(other.overridden(ServiceOverride::replicas));
+  }
+
+  private <T> Map<ServiceName, T> overridden(Function<ServiceOverride, Optional<T>> field) {
+    Map<ServiceName, T> values = new TreeMap<>();
+    overrides()
+        .forEach(
+            (service, change) ->
+                field.apply(change).ifPresent(value -> values.put(service, value)));
+    return values;
+  }
+
+  /** Returns the image of each service, or none if this version cannot parse the file. */
+  SortedMap<ServiceName, String> images() {
+    return RenderedServices.parse(stack.compose())
+        .map(RenderedServices::images)
+        .orElseGet(TreeMap::new);
   }
 
   /** Parses the services as they are deployed, including overrides. */
@@ -177,8 +227,11 @@ public record StackRevision(
   }
 
   DocumentWrite write(StackName stack) {
-    return new DocumentWrite.Put(
-        name(stack, number), DocumentWrite.ABSENT, DocumentContent.of(CODEC.write(this)));
+    return new DocumentWrite.Put(name(stack, number), DocumentWrite.ABSENT, encode());
+  }
+
+  DocumentContent encode() {
+    return DocumentContent.of(CODEC.write(this));
   }
 
   /** Returns the stored size. */

@@ -37,14 +37,22 @@ public record StackRevisionRetention(
         StackRepository.of(context), name, observed.apply(name), observed, state.stacks());
   }
 
-  /** Returns the writes that store the revision and evict old ones to make room. */
+  /**
+   * Returns the writes that store the revision and evict old ones to make room. A fallback with the
+   * same content is not needed.
+   */
   public List<DocumentWrite> writes(StackRevision revision) {
     Optional<Integer> lastRun = lastRunRevision();
     StackRevision positioned = lastGoodRevision().map(revision::positionedAfter).orElse(revision);
     List<DocumentWrite> writes =
         new ArrayList<>(repository.writes(name, positioned, failedRevision(), lastRun));
     writes.addAll(new VolumePins(repository.documents()).writes(name, revision.stack()));
-    return quota().withEvictions(writes, name, fallbacks(lastRun));
+    List<Integer> needed =
+        fallbacks(lastRun).stream()
+            .filter(
+                number -> repository.find(name, number).filter(revision::hasSameContent).isEmpty())
+            .toList();
+    return quota().withEvictions(writes, name, needed);
   }
 
   /** Swarm rolls back to whatever is being deployed now, whether or not it has started. */
@@ -77,8 +85,8 @@ public record StackRevisionRetention(
   }
 
   /**
-   * Returns the current revision if it failed and can be discarded. If a secret may be the cause,
-   * the file may still be good.
+   * Returns the current revision if it failed. If a secret may be the cause, the file may still be
+   * good.
    */
   private Optional<Integer> failedRevision() {
     return desiredRunning()
@@ -206,7 +214,7 @@ public record StackRevisionRetention(
 
   /**
    * Returns the number of the revision that ran last once the given one is stored. The given one
-   * replaces a revision with the same content.
+   * supersedes a revision with the same content.
    */
   public Optional<Integer> lastRunRevision(StackRevision next) {
     Optional<Integer> lastRun = lastRunRevision();

@@ -2,8 +2,11 @@ package org.personalcontainers.manager.stack;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
@@ -12,6 +15,8 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
@@ -86,7 +91,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         VolumePlacement.of(context));
   }
 
-  /** Redeploys the revision before the current one. */
+  /** Redeploys the requested revision, or else the one before the current one. */
   public DeployStackResult rollback(RequestContext apiRequest) throws InterruptedException {
     context.lastPass();
     StackAuthorizer.of(context, apiRequest).checkChange(name);
@@ -98,7 +103,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     checkExpectedContent(apiRequest);
     StackRevisionRetention retention = StackRevisionRetention.of(context, context.state(), name);
     StackRevision target =
-        rollbackTarget(retention)
+        apiRequest
+            .query(ApiParameters.STACK_REVISION)
+            .map(this::revision)
+            .or(() -> rollbackTarget(retention))
             .orElseThrow(
                 () ->
                     ApiException.conflict(
@@ -107,9 +115,34 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     // If only a secret caused the failure, the file is good and must stay a rollback target.
     int position = retention.hasSecretFailed() ? next : target.position();
     return submit(
-        target.redeployed(next, position, context.clock().instant(), apiRequest.actor()),
-        List.of(),
+        target
+            .redeployed(next, position, context.clock().instant(), apiRequest.actor())
+            .withCause("rollback to " + target.number()),
+        target
+            .rollbackReason()
+            .map(reason -> "revision " + target.number() + " was rolled back earlier: " + reason)
+            .stream()
+            .toList(),
         apiRequest);
+  }
+
+  /** Throws if the revision is not stored. */
+  StackRevision revision(long number) {
+    List<StackRevision> all = StackRepository.of(context).revisions(name);
+    return all.stream()
+        .filter(revision -> revision.number() == number)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                ApiException.notFound(
+                    "stack \"%s\" has no revision %d; stored revisions: %s"
+                        .formatted(
+                            name,
+                            number,
+                            all.reversed().stream()
+                                .map(stored -> String.valueOf(stored.number()))
+                                .collect(Collectors.joining(", "))),
+                    "to list revisions, run: pcctl stack history " + name));
   }
 
   /** An automatic rollback must undo only the client's own deployment. */
@@ -125,8 +158,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   }
 
   /**
-   * Skips revisions that were already rolled back. If a rollback failed, returns the revision that
-   * is still running.
+   * Skips restarts, and revisions that were already rolled back. If a rollback failed, returns the
+   * revision that is still running.
    */
   private Optional<StackRevision> rollbackTarget(StackRevisionRetention retention) {
     Optional<StackRevision> current = retention.current();
@@ -135,9 +168,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return stillRunning(retention)
         .or(
             () ->
-                StackRepository.of(context).revisions(name).stream()
+                StackRepository.of(context).distinctRevisions(name).stream()
                     .filter(revision -> revision.number() < end)
-                    .filter(revision -> current.filter(revision::hasSameContent).isEmpty())
+                    .filter(revision -> revision.rollbackReason().isEmpty())
+                    .filter(revision -> current.filter(revision::runsLike).isEmpty())
                     .findFirst());
   }
 
@@ -177,7 +211,41 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         "stack \"" + name + "\" not found", "to list stacks, run: pcctl stack ls");
   }
 
+  /**
+   * Every revision inherits the markers of the running one, because dropping a restart marker would
+   * restart the service again. It also undoes manual scaling, as docker stack deploy does.
+   */
   DeployStackResult submit(StackRevision revision, List<String> warnings, RequestContext apiRequest)
+      throws InterruptedException {
+    Map<ServiceName, ServiceOverride> markers = new TreeMap<>();
+    effectiveRevision()
+        .ifPresent(
+            running ->
+                running
+                    .overrides()
+                    .forEach((service, change) -> markers.put(service, change.markers())));
+    List<String> allWarnings = new ArrayList<>(warnings);
+    for (ManualScale scale : manualScales()) {
+      markers.merge(
+          scale.service(), ServiceOverride.ofRestore(revision.number()), ServiceOverride::after);
+      allWarnings.add("service " + scale.describe() + "; this deployment replaces that change");
+    }
+    return commit(revision.withOverrides(markers), allWarnings, apiRequest);
+  }
+
+  private List<ManualScale> manualScales() {
+    Optional<DesiredStack.Running> desired = lookup.running();
+    Optional<StackStatus> observed = lookup.observed();
+    return desired.isEmpty() || observed.isEmpty()
+        ? List.of()
+        : currentRevision()
+            .flatMap(current -> RenderedServices.parse(current.stack().compose()))
+            .map(file -> ManualScale.find(desired.get(), file, observed.get()))
+            .orElseGet(List::of);
+  }
+
+  private DeployStackResult commit(
+      StackRevision revision, List<String> warnings, RequestContext apiRequest)
       throws InterruptedException {
     SecretReferences.Resolved resolved = resolveSecrets(StackRepository.of(context), revision);
     StackAuthorizer.of(context, apiRequest).checkContent(name, resolved.stack());

@@ -4,17 +4,21 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackList.State;
+import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
@@ -125,13 +129,21 @@ public record StackView(
     }
     State state = deploying.contains(name) ? State.REMOVING : State.STOPPED;
     Optional<StackRevision> revision = repository.find(name, desired.content());
+    Map<ServiceName, String> images =
+        revision
+            .filter(_ -> state == State.STOPPED)
+            .map(StackRevision::images)
+            .orElseGet(TreeMap::new);
     List<StackList.Service> services =
         revision
             .map(StackRevision::services)
             .orElseGet(Collections::emptySortedMap)
             .keySet()
             .stream()
-            .map(service -> new StackList.Service(service, "", 0, 0, state, ""))
+            .map(
+                service ->
+                    new StackList.Service(
+                        service, images.getOrDefault(service, ""), 0, 0, state, ""))
             .toList();
     return new StackList.Stack(
         name, state, "", revision.map(stored -> source(stored, desired.content())), services);
@@ -157,15 +169,76 @@ public record StackView(
         services.stream().map(StackList.Service::state).max(BY_SEVERITY).orElse(State.STARTING);
     Optional<String> reason = worst == State.RUNNING ? Optional.empty() : deployError.apply(name);
     State state = worst == State.STARTING && reason.isPresent() ? State.FAILED : worst;
+    Optional<StackRevision> revision = repository.find(name, run.content());
+    StackList.Stack stack =
+        new StackList.Stack(
+            name,
+            state,
+            reason.orElse(""),
+            revision.map(stored -> source(stored, run.content())),
+            services);
+    Optional<StackRevision> effective =
+        state == State.ROLLED_BACK
+            ? run.lastGoodRevision().flatMap(number -> repository.find(name, number))
+            : revision;
+    return effective
+        .flatMap(stored -> RenderedServices.parse(stored.stack().compose()))
+        .map(
+            file ->
+                withFile(
+                    stack,
+                    file,
+                    observed
+                        .filter(_ -> state != State.ROLLED_BACK)
+                        .map(found -> ManualScale.find(run, file, found))
+                        .orElseGet(List::of)))
+        .orElse(stack);
+  }
+
+  /** Adds the URLs, and reports services that are scaled to 0 or were scaled with Docker. */
+  private static StackList.Stack withFile(
+      StackList.Stack stack, RenderedServices file, List<ManualScale> scales) {
+    List<StackList.Service> services =
+        stack.services().stream().map(service -> withScale(service, file, scales)).toList();
+    boolean isModified = stack.state() == State.RUNNING && !scales.isEmpty();
     return new StackList.Stack(
-        name, state, reason.orElse(""), source(name, Optional.of(run)), services);
+        stack.name(),
+        isModified ? State.MODIFIED : stack.state(),
+        isModified
+            ? "%s; to undo this, deploy again or run: pcctl stack scale %s %s=%d"
+                .formatted(
+                    scales.getFirst().describe(),
+                    stack.name(),
+                    scales.getFirst().service(),
+                    scales.getFirst().deployed())
+            : stack.note(),
+        stack.source(),
+        services,
+        StackUrls.of(file.file()));
+  }
+
+  private static StackList.Service withScale(
+      StackList.Service service, RenderedServices file, List<ManualScale> scales) {
+    Optional<ManualScale> scale =
+        scales.stream().filter(found -> found.service().equals(service.name())).findFirst();
+    boolean isIdle = file.replicas(service.name()).equals(Optional.of(0));
+    if (service.state() != State.RUNNING || (scale.isEmpty() && !isIdle)) {
+      return service;
+    }
+    return new StackList.Service(
+        service.name(),
+        service.image(),
+        service.running(),
+        scale.map(ManualScale::deployed).orElse(0),
+        scale.isPresent() ? State.MODIFIED : State.STOPPED,
+        scale.map(ManualScale::describe).orElse("scaled to 0"));
   }
 
   private static final Comparator<State> BY_SEVERITY =
       Comparator.comparingInt(
           state ->
               switch (state) {
-                case RUNNING -> 0;
+                case RUNNING, MODIFIED -> 0;
                 case STARTING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
                 case FAILED -> 2;
                 case ROLLED_BACK -> 3;

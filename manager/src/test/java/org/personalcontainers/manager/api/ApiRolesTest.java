@@ -51,6 +51,7 @@ class ApiRolesTest {
       viewer GET /v1/nodes/{node}
       viewer GET /v1/stacks
       viewer GET /v1/stacks/{stack}/tasks
+      viewer GET /v1/stacks/{stack}/history
       viewer GET /v1/certificates
       viewer GET /v1/secrets
       viewer PUT /v1/users/{user}/password
@@ -61,10 +62,13 @@ class ApiRolesTest {
       viewer GET /v1/whoami
       deployer GET /v1/spec
       deployer GET /v1/history/{revision}
+      deployer GET /v1/stacks/{stack}
       deployer GET /v1/stacks/{stack}/source
       deployer GET /v1/stacks/{stack}/logs
       deployer POST /v1/stacks/{stack}
       deployer POST /v1/stacks/{stack}/rollback
+      deployer POST /v1/stacks/{stack}/scale
+      deployer POST /v1/stacks/{stack}/restart
       deployer POST /v1/stacks/{stack}/stop
       deployer POST /v1/stacks/{stack}/exec
       deployer POST /v1/exec/{session}

@@ -49,10 +49,10 @@ class StackRollbackTest {
     deployAndStart("one");
     fixture.deployAndFail("shop", shop("bad"));
     fixture.deployAndFail("shop", shop("bad"));
-    for (int i = 0; i < 7; i++) {
+    for (int i = 0; i < 12; i++) {
       fixture.deployAndFail("shop", shop("bad" + i));
     }
-    assertEquals(2, fixture.storedRevisions("shop").size());
+    assertEquals(11, fixture.storedRevisions("shop").size());
     assertRollsBackTo("one");
   }
 
@@ -60,7 +60,7 @@ class StackRollbackTest {
   @Test
   void keepsRunningRevisionAfterManyUnobservedDeployments() throws InterruptedException {
     deployAndStart("one");
-    for (int i = 0; i < 7; i++) {
+    for (int i = 0; i < 12; i++) {
       fixture.deployUnobserved("shop", shop("bad" + i));
     }
     String oldest = fixture.storedRevisions("shop").getLast();
@@ -93,7 +93,7 @@ class StackRollbackTest {
   @Test
   void keepsLastRunRevisionIfNoRolloutFinishes() throws InterruptedException {
     deployAndStart("one");
-    for (int i = 0; i < 7; i++) {
+    for (int i = 0; i < 12; i++) {
       fixture.deployUnobserved("shop", shop("bad" + i));
       fixture.observeRollout("shop");
     }

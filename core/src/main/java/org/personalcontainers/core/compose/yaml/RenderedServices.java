@@ -5,11 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceHashLabel;
+import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.VariableValues;
@@ -66,6 +68,19 @@ public record RenderedServices(ComposeFile file) {
         : Optional.empty();
   }
 
+  public boolean hasNamedVolume(ServiceName service) {
+    return Stream.ofNullable(file.services().get(service))
+        .flatMap(found -> found.resources().mounts().stream())
+        .anyMatch(
+            mount -> mount instanceof ServiceMount.Volume volume && volume.volume().isPresent());
+  }
+
+  public SortedMap<ServiceName, String> images() {
+    SortedMap<ServiceName, String> images = new TreeMap<>();
+    file.services().forEach((name, service) -> images.put(name, service.image()));
+    return images;
+  }
+
   private Optional<String> deploySetting(ServiceName service, String key) {
     return new ComposeNode(KeyPath.ROOT, file.document())
         .descendant("services", service.value(), "deploy", key)
@@ -102,7 +117,8 @@ public record RenderedServices(ComposeFile file) {
             .filter(
                 count -> replicas(service.name()).filter(own -> !own.equals(count)).isPresent()),
         change.image().filter(image -> !image.equals(service.image())),
-        change.restart());
+        change.restart(),
+        change.restore());
   }
 
   private static ContentHash hash(ComposeService service, ServiceOverride change) {
@@ -113,7 +129,8 @@ public record RenderedServices(ComposeFile file) {
             original,
             change.replicas().map(String::valueOf).orElse(""),
             change.image().orElse(""),
-            change.restart().map(String::valueOf).orElse(""));
+            change.restart().map(String::valueOf).orElse(""),
+            change.restore().map(String::valueOf).orElse(""));
     return change.equals(ServiceOverride.NONE)
         ? new ContentHash(original)
         : ContentHash.of(all.getBytes(StandardCharsets.UTF_8));

@@ -1,19 +1,17 @@
-package org.personalcontainers.cli.stack;
+package org.personalcontainers.core.cert;
 
 import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.cert.CertificateDomain;
-import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
 
 /** Derives the HTTPS URLs of a stack from its Traefik labels. */
-final class StackUrls {
+public final class StackUrls {
   private static final Pattern PATH = Pattern.compile("PathPrefix\\(`([^`]*)`\\)");
 
   private StackUrls() {}
 
-  static List<String> of(ComposeFile file) {
+  public static List<String> of(ComposeFile file) {
     return file.services().values().stream()
         .flatMap(service -> of(service.metadata().deployLabels()).stream())
         .toList();

@@ -1,0 +1,48 @@
+package org.personalcontainers.cli.stack;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.personalcontainers.cli.command.CliCommand;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.output.StateLabels;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/** The command group of a command that works the same for stacks and apps. */
+public enum StackKind {
+  STACK("stack", "a stack", "blog"),
+  APP("app", "an app", "podinfo");
+
+  private final String group;
+  private final String withArticle;
+  private final String exampleName;
+
+  StackKind(String group, String withArticle, String exampleName) {
+    this.group = group;
+    this.withArticle = withArticle;
+    this.exampleName = exampleName;
+  }
+
+  String group() {
+    return group;
+  }
+
+  String withArticle() {
+    return withArticle;
+  }
+
+  /** Returns a line such as "pcctl app stop APP [OPTIONS]". */
+  String synopsis(CliCommand command, String rest) {
+    return "pcctl " + group + " " + command.name() + " " + name() + " " + rest;
+  }
+
+  /** Returns a line such as "pcctl app stop podinfo" for each list of further arguments. */
+  List<String> examples(CliCommand command, String... rests) {
+    return Stream.of(rests)
+        .map(rest -> String.join(" ", "pcctl", group, command.name(), exampleName, rest).strip())
+        .toList();
+  }
+
+  PositionalParamSpec argument() {
+    return CliOptions.positional(0, "1", name(), StateLabels.of(group) + " name");
+  }
+}

@@ -1,0 +1,38 @@
+package org.personalcontainers.core.api;
+
+import java.util.List;
+import java.util.SortedMap;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServiceOverride;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StackName;
+
+/**
+ * One revision of a stack with its compose file.
+ *
+ * @param text the compose file as the user wrote it
+ * @param settings the values of its variables; secret values are masked
+ * @param overrides the replicas and images that were changed on the cluster and differ from the
+ *     file
+ * @param urls the HTTPS URLs that its Traefik labels define
+ */
+public record StackDetails(
+    StackName name,
+    StackHistory.Revision revision,
+    String text,
+    SortedMap<VariableName, String> settings,
+    SortedMap<ServiceName, ServiceOverride> overrides,
+    List<String> urls) {
+  public StackDetails {
+    settings = SortedCopies.copy(settings);
+    overrides = SortedCopies.copy(overrides);
+    urls = List.copyOf(urls);
+  }
+
+  /** Omits the file, which may contain secrets. */
+  @Override
+  public String toString() {
+    return "StackDetails[" + name + "]";
+  }
+}
