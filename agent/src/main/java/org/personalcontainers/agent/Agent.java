@@ -55,6 +55,10 @@ import org.personalcontainers.agent.status.StatusCollector;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.TaskCountWatcher;
 import org.personalcontainers.agent.usage.UsageEndpoint;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.image.RegistryRequest;
+import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.port.GlusterDaemon;
@@ -70,6 +74,7 @@ import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
+import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.UnixGroups;
 
@@ -331,6 +336,7 @@ final class Agent implements AutoCloseable {
             new StepEndpoint(jobs, clock, STEP_TIMEOUT))
         .route(
             AgentAuthorizer.Permission.EXECUTE, "GET /v1/join-token", new JoinTokenEndpoint(docker))
+        .route(AgentAuthorizer.Permission.EXECUTE, "POST " + RegistryRequest.PATH, this::registry)
         .route(
             AgentAuthorizer.Permission.METRICS,
             "GET /metrics",
@@ -358,6 +364,20 @@ final class Agent implements AutoCloseable {
             AgentAuthorizer.Permission.ADMIT,
             "POST /v1/admissions",
             joinService::handleManagerRequest);
+  }
+
+  private ServerResponse registry(ServerRequest request) {
+    try {
+      RegistryRequest decoded = JsonCodec.of(RegistryRequest.class).read(request.body());
+      RegistryResponse response = docker.execute(decoded);
+      if (decoded instanceof RegistryRequest.Inspect) {
+        // The result changes the errors of tasks.
+        wake();
+      }
+      return ServerResponse.json(JsonCodec.of(RegistryResponse.class).write(response));
+    } catch (DecodeException e) {
+      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid registry request");
+    }
   }
 
   private ServerResponse agentInfo() {

@@ -16,6 +16,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.context.ContextCommands;
 import org.personalcontainers.cli.network.NetworkCommands;
 import org.personalcontainers.cli.node.NodeCommands;
+import org.personalcontainers.cli.registry.RegistryCommands;
 import org.personalcontainers.cli.secret.SecretCommands;
 import org.personalcontainers.cli.stack.StackCommands;
 import org.personalcontainers.cli.user.TokenCommands;
@@ -39,6 +40,7 @@ final class CommandDispatcher {
         new StackCommands(),
         new AppCommands(),
         new SecretCommands(),
+        new RegistryCommands(),
         new CertCommands(),
         new UserCommands(),
         new TokenCommands(),

@@ -128,6 +128,15 @@ public final class DockerApiClient {
     return send(getRequest(path));
   }
 
+  DockerApiResponse get(String path, Map<String, String> headers) {
+    return send(
+        Request.builder()
+            .method(Request.Method.GET)
+            .path(PATH_PREFIX + path)
+            .putAllHeaders(headers)
+            .build());
+  }
+
   private static Request getRequest(String path) {
     return Request.builder().method(Request.Method.GET).path(PATH_PREFIX + path).build();
   }
@@ -202,10 +211,15 @@ public final class DockerApiClient {
   }
 
   DockerApiResponse post(String path, JsonNode body) {
+    return post(path, Map.of(), body);
+  }
+
+  DockerApiResponse post(String path, Map<String, String> headers, JsonNode body) {
     return send(
         Request.builder()
             .method(Request.Method.POST)
             .path(PATH_PREFIX + path)
+            .putAllHeaders(headers)
             .putHeader("Content-Type", "application/json")
             .bodyBytes(bytes(body))
             .build());

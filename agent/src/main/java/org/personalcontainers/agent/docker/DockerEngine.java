@@ -17,6 +17,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.image.RegistryCredential;
+import org.personalcontainers.core.image.RegistryRequest;
+import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.JoinToken;
@@ -49,6 +52,9 @@ public final class DockerEngine implements DockerDaemon {
   /** Docker itself waits up to 20 s for a join before it responds. */
   private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(25);
 
+  /** Docker itself waits 15 s for a registry. */
+  private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(20);
+
   private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(90);
   private static final String LISTEN_ADDRESS = "0.0.0.0:2377";
 
@@ -69,6 +75,7 @@ public final class DockerEngine implements DockerDaemon {
   private final IncompleteSwarmInitDetector initTracker;
   private final DockerInfoCache infoCache;
   private final DockerNetworkOperations networks;
+  private final DockerRegistryApi registry;
   private final StackOperations stacks;
   private final StackInspector stackInspector;
   private final JoiningNodeTracker joiningNodes = new JoiningNodeTracker(System::nanoTime);
@@ -117,8 +124,15 @@ public final class DockerEngine implements DockerDaemon {
     this.infoCache = new DockerInfoCache(api.withTimeout(observeTimeout), System::nanoTime);
     this.networks =
         new DockerNetworkOperations(api, this::cluster, new UnderlayInterface(api, runner));
-    this.stacks = new StackOperations(api, runner, this::cluster);
-    this.stackInspector = new StackInspector(api.withTimeout(observeTimeout), observeTimeout);
+    this.registry = new DockerRegistryApi(api);
+    this.stacks =
+        new StackOperations(
+            api,
+            new DockerStackDeployCommand(runner, root.resolve("run"), this::cluster),
+            registry,
+            StackOperations.REMOVAL_TIMEOUT);
+    this.stackInspector =
+        new StackInspector(api.withTimeout(observeTimeout), observeTimeout, registry::lastResult);
   }
 
   @Override
@@ -344,10 +358,22 @@ public final class DockerEngine implements DockerDaemon {
   }
 
   @Override
-  public DaemonResult deploy(StackName name, RenderedStack stack) {
+  public DaemonResult deploy(
+      StackName name, RenderedStack stack, List<RegistryCredential> registries) {
     return switch (LocalDataPlacement.pinToVolumes(api, stack)) {
-      case Fact.Known<RenderedStack>(RenderedStack pinned) -> stacks.deploy(name, pinned);
+      case Fact.Known<RenderedStack>(RenderedStack pinned) ->
+          stacks.deploy(name, pinned, registries);
       case Fact.Unknown<RenderedStack>(String reason) -> new DaemonResult.Busy(reason);
+    };
+  }
+
+  /** Executes a registry request of the leader. */
+  public RegistryResponse execute(RegistryRequest request) {
+    return switch (request) {
+      case RegistryRequest.Login(var credential) -> registry.login(credential, REGISTRY_TIMEOUT);
+      case RegistryRequest.ApplyCredentials(var all) -> new ServiceCredentials(all).apply(api);
+      case RegistryRequest.Inspect(var image, var credential) ->
+          registry.inspect(image.value(), credential, REGISTRY_TIMEOUT);
     };
   }
 

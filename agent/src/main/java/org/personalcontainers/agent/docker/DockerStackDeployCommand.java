@@ -1,5 +1,8 @@
 package org.personalcontainers.agent.docker;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,28 +18,22 @@ import org.personalcontainers.core.status.SwarmStatus;
 
 /**
  * Runs {@code docker stack deploy}. The compose file is passed on stdin, so that its secrets are
- * not visible to other processes. The command runs with an empty environment and no Docker client
- * configuration.
+ * not visible to other processes. The command runs with an empty environment and without the node's
+ * Docker client configuration.
  */
 final class DockerStackDeployCommand {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final String NO_CONFIG = "/nonexistent";
   private static final int MAX_ERROR_LENGTH = 300;
 
-  private static final List<String> DEPLOY =
+  private static final List<String> ENVIRONMENT =
       List.of(
           "env",
           "-i",
           "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-          "DOCKER_HOST=unix:///run/docker.sock",
-          "DOCKER_CONFIG=/nonexistent",
-          "docker",
-          "stack",
-          "deploy",
-          "--detach=true",
-          "--resolve-image",
-          "never",
-          "-c",
-          "-");
+          "DOCKER_HOST=unix:///run/docker.sock");
+  private static final List<String> DEPLOY =
+      List.of("docker", "stack", "deploy", "--detach=true", "--resolve-image", "never", "-c", "-");
 
   /**
    * Errors that depend on the swarm's current state and not on the compose file. For example, a
@@ -61,25 +58,55 @@ final class DockerStackDeployCommand {
       Pattern.compile("(invalid interpolation format for [^:]*).*");
 
   private final CommandRunner runner;
+  private final Path runDirectory;
   private final Supplier<Fact<SwarmStatus>> cluster;
 
-  DockerStackDeployCommand(CommandRunner runner, Supplier<Fact<SwarmStatus>> cluster) {
+  /**
+   * Creates the command.
+   *
+   * @param runDirectory a directory in memory, for the registry credentials
+   */
+  DockerStackDeployCommand(
+      CommandRunner runner, Path runDirectory, Supplier<Fact<SwarmStatus>> cluster) {
+    this.runDirectory = runDirectory;
     this.runner = runner;
     this.cluster = cluster;
   }
 
   /** Deploys the given services and leaves the stack's other services unchanged. */
   DaemonResult deploy(StackName name, RenderedStack stack) {
-    return run(stack, name.value());
+    return run(stack, NO_CONFIG, name.value());
+  }
+
+  /**
+   * Also sends the registry credentials in a config.json. The CLI reads them only from a file, so
+   * they are in a directory that only root can read while it runs.
+   */
+  DaemonResult deploy(StackName name, RenderedStack stack, String clientConfig) {
+    try {
+      Path directory = Files.createTempDirectory(runDirectory, "personal-containers-login-");
+      Path file = directory.resolve("config.json");
+      try {
+        Files.writeString(file, clientConfig);
+        return run(stack, directory.toString(), "--with-registry-auth", name.value());
+      } finally {
+        Files.deleteIfExists(file);
+        Files.delete(directory);
+      }
+    } catch (IOException e) {
+      return new DaemonResult.Indeterminate("cannot pass the registry credentials to Docker: " + e);
+    }
   }
 
   /** Deploys the given services and removes the stack's other services. */
   DaemonResult deployAndPrune(StackName name, RenderedStack stack) {
-    return run(stack, "--prune", name.value());
+    return run(stack, NO_CONFIG, "--prune", name.value());
   }
 
-  private DaemonResult run(RenderedStack stack, String... arguments) {
-    List<String> argv = new ArrayList<>(DEPLOY);
+  private DaemonResult run(RenderedStack stack, String configDirectory, String... arguments) {
+    List<String> argv = new ArrayList<>(ENVIRONMENT);
+    argv.add("DOCKER_CONFIG=" + configDirectory);
+    argv.addAll(DEPLOY);
     argv.addAll(List.of(arguments));
     return switch (runner.run(TIMEOUT, argv, stack.compose())) {
       case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->

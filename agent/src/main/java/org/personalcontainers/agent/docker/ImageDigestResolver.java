@@ -15,6 +15,8 @@ import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.image.RegistryCredential;
+import org.personalcontainers.core.image.RegistryResponse;
 
 /**
  * Pins images to digests. With only a tag, each node queries the registry before every container
@@ -22,7 +24,7 @@ import org.personalcontainers.core.compose.yaml.ComposeYaml;
  */
 final class ImageDigestResolver {
   /** A deployment without Internet access is delayed once by this timeout. */
-  static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * Results are cached, because Docker Hub rate limits every query of a deployment that keeps
@@ -30,7 +32,7 @@ final class ImageDigestResolver {
    */
   private static final Duration CACHE_TTL = Duration.ofHours(1);
 
-  private final DockerApiClient api;
+  private final DockerRegistryApi registry;
   private final LongSupplier clock;
   private final Map<String, CachedDigest> cache = new ConcurrentHashMap<>();
 
@@ -40,11 +42,10 @@ final class ImageDigestResolver {
   /**
    * Creates a resolver.
    *
-   * @param api a client whose timeout allows for a registry query
    * @param clock monotonic time in nanoseconds
    */
-  ImageDigestResolver(DockerApiClient api, LongSupplier clock) {
-    this.api = api;
+  ImageDigestResolver(DockerRegistryApi registry, LongSupplier clock) {
+    this.registry = registry;
     this.clock = clock;
   }
 
@@ -53,11 +54,12 @@ final class ImageDigestResolver {
     cache.clear();
   }
 
-  RenderedStack pin(List<SwarmStackService> running, RenderedStack stack) {
+  RenderedStack pin(
+      List<SwarmStackService> running, RenderedStack stack, List<RegistryCredential> credentials) {
     return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(var file, var notices)
         ? new RenderedStack(
-            ComposeYaml.withImages(file, images(running, file.services())),
+            ComposeYaml.withImages(file, images(running, file.services(), credentials)),
             stack.configs(),
             stack.secrets())
         : stack;
@@ -65,7 +67,9 @@ final class ImageDigestResolver {
 
   /** Resolves all images in parallel. */
   private Map<ServiceName, String> images(
-      List<SwarmStackService> running, Map<ServiceName, ComposeService> desired) {
+      List<SwarmStackService> running,
+      Map<ServiceName, ComposeService> desired,
+      List<RegistryCredential> credentials) {
     Map<ServiceName, CompletableFuture<String>> lookups = new TreeMap<>();
     desired.forEach(
         (name, service) ->
@@ -77,7 +81,7 @@ final class ImageDigestResolver {
                     .flatMap(candidate -> currentImage(service, candidate))
                     .or(() -> siblingImage(running, service.image()))
                     .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> resolve(service.image()))));
+                    .orElseGet(() -> resolve(service.image(), credentials))));
     Map<ServiceName, String> images = new TreeMap<>();
     lookups.forEach((name, image) -> images.put(name, image.join()));
     return images;
@@ -107,31 +111,32 @@ final class ImageDigestResolver {
         .findFirst();
   }
 
-  private CompletableFuture<String> resolve(String image) {
+  private CompletableFuture<String> resolve(String image, List<RegistryCredential> credentials) {
     return image.contains("@")
         ? CompletableFuture.completedFuture(image)
-        : digest(image)
+        : digest(image, RegistryCredential.find(credentials, image))
             .thenApply(resolved -> resolved.map(digest -> image + "@" + digest).orElse(image));
   }
 
-  private CompletableFuture<Optional<String>> digest(String image) {
+  private CompletableFuture<Optional<String>> digest(
+      String image, Optional<RegistryCredential> credential) {
     return cache
         .compute(
-            image,
+            image + " " + credential.map(RegistryCredential::id).orElse(""),
             (_, existing) ->
                 existing != null && clock.getAsLong() - existing.resolvedAt() < CACHE_TTL.toNanos()
                     ? existing
                     : new CachedDigest(
                         CompletableFuture.supplyAsync(
-                            () -> queryRegistry(image), Thread::startVirtualThread),
+                            () -> queryRegistry(image, credential), Thread::startVirtualThread),
                         clock.getAsLong()))
         .digest();
   }
 
-  private Optional<String> queryRegistry(String image) {
-    return api.get("/distribution/" + image + "/json") instanceof DockerApiResponse.Ok(var body)
-        ? Optional.of(body.path("Descriptor").path("digest").asText())
-            .filter(digest -> !digest.isEmpty())
+  private Optional<String> queryRegistry(String image, Optional<RegistryCredential> credential) {
+    return registry.inspect(image, credential, TIMEOUT)
+            instanceof RegistryResponse.Manifest manifest
+        ? Optional.of(manifest.digest()).filter(digest -> !digest.isEmpty())
         : Optional.empty();
   }
 }

@@ -5,13 +5,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -33,14 +36,20 @@ final class StackInspector {
 
   private final DockerApiClient api;
   private final Duration timeout;
+  private final Function<String, Optional<RegistryResponse>> registryResults;
 
   /**
    * Creates an inspector.
    *
    * @param timeout the time limit for one inspection; services that are not checked by then keep
    *     swarm's counts
+   * @param registryResults returns the registry's last response for an image
    */
-  StackInspector(DockerApiClient api, Duration timeout) {
+  StackInspector(
+      DockerApiClient api,
+      Duration timeout,
+      Function<String, Optional<RegistryResponse>> registryResults) {
+    this.registryResults = registryResults;
     this.api = api;
     this.timeout = timeout;
   }
@@ -104,7 +113,7 @@ final class StackInspector {
     if (!(tasks(services, deadline) instanceof DockerApiResponse.Ok(JsonNode tasks))) {
       return services.stream();
     }
-    TaskErrors errors = new TaskErrors(tasks, nodes);
+    TaskErrors errors = new TaskErrors(tasks, nodes, registryResults);
     TaskSlots slots = new TaskSlots(tasks);
     return services.stream().map(service -> withTaskDetails(service, slots, errors));
   }

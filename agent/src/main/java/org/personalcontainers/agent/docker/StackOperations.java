@@ -9,63 +9,64 @@ import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.port.DaemonResult;
-import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.SwarmStatus;
 
 /** Deploys and removes stacks. */
 final class StackOperations {
   /** The containers of a removed service hold its networks for a short time. */
-  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(10);
+  static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(10);
 
   private final DockerStackDeployCommand runner;
   private final StackConfigsAndSecrets objects;
   private final ImageDigestResolver digestResolver;
   private final Duration removalTimeout;
 
-  StackOperations(DockerApiClient api, CommandRunner runner, Supplier<Fact<SwarmStatus>> cluster) {
-    this(api, runner, cluster, REMOVAL_TIMEOUT);
-  }
-
   StackOperations(
       DockerApiClient api,
-      CommandRunner runner,
-      Supplier<Fact<SwarmStatus>> cluster,
+      DockerStackDeployCommand runner,
+      DockerRegistryApi registry,
       Duration removalTimeout) {
     this.removalTimeout = removalTimeout;
-    this.runner = new DockerStackDeployCommand(runner, cluster);
+    this.runner = runner;
     this.objects = new StackConfigsAndSecrets(api);
-    this.digestResolver =
-        new ImageDigestResolver(api.withTimeout(ImageDigestResolver.TIMEOUT), System::nanoTime);
+    this.digestResolver = new ImageDigestResolver(registry, System::nanoTime);
   }
 
   /**
    * Sends only the services that changed. Swarm treats every update as a change: a completed job
    * would run again, and a service that is updating would lose its rollback target.
    */
-  DaemonResult deploy(StackName name, RenderedStack stack) {
+  DaemonResult deploy(StackName name, RenderedStack stack, List<RegistryCredential> registries) {
     return switch (objects.list("/services", name)) {
       case DockerApiResponse.Ok services ->
-          deploy(name, stack, SwarmStackService.parseAll(services.body()));
+          deploy(
+              name,
+              stack,
+              SwarmStackService.parseAll(services.body()),
+              new ServiceCredentials(registries));
       case DockerApiResponse response -> DockerResults.unknownOutcome(response);
     };
   }
 
   private DaemonResult deploy(
-      StackName name, RenderedStack stack, List<SwarmStackService> running) {
+      StackName name,
+      RenderedStack stack,
+      List<SwarmStackService> running,
+      ServiceCredentials logins) {
     return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(var file, var notices)
-        ? deploy(name, stack, new RunningStackDiff(file, running))
+        ? deploy(name, stack, new RunningStackDiff(file, running), logins)
         : withConfigsAndSecrets(name, stack, () -> runner.deployAndPrune(name, stack));
   }
 
-  private DaemonResult deploy(StackName name, RenderedStack stack, RunningStackDiff diff) {
+  private DaemonResult deploy(
+      StackName name, RenderedStack stack, RunningStackDiff diff, ServiceCredentials logins) {
     Optional<RenderedStack> changed = diff.changedServices(stack);
     return changed.isEmpty() && diff.obsoleteServices().isEmpty()
         ? new DaemonResult.Done()
-        : withConfigsAndSecrets(name, stack, () -> applyChanges(name, diff, changed));
+        : withConfigsAndSecrets(name, stack, () -> applyChanges(name, diff, changed, logins));
   }
 
   /** Creates the stack's configs and secrets, runs the action, and then prunes the unused ones. */
@@ -98,11 +99,18 @@ final class StackOperations {
    * Removes obsolete services first, because another service may now publish one of their ports.
    */
   private DaemonResult applyChanges(
-      StackName name, RunningStackDiff diff, Optional<RenderedStack> changed) {
+      StackName name,
+      RunningStackDiff diff,
+      Optional<RenderedStack> changed,
+      ServiceCredentials logins) {
     DaemonResult removed = removal(name).remove(diff.obsoleteServices());
-    return removed instanceof DaemonResult.Done && changed.isPresent()
-        ? runner.deploy(name, digestResolver.pin(diff.running(), changed.get()))
-        : removed;
+    if (!(removed instanceof DaemonResult.Done) || changed.isEmpty()) {
+      return removed;
+    }
+    RenderedStack pinned = digestResolver.pin(diff.running(), changed.get(), logins.credentials());
+    return logins.isNeeded(diff.running())
+        ? runner.deploy(name, logins.label(pinned), logins.clientConfig(diff.file()))
+        : runner.deploy(name, pinned);
   }
 
   DaemonResult remove(StackName name) {

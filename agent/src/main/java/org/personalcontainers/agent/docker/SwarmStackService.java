@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -58,6 +59,7 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
     JsonNode counts = service.path("ServiceStatus");
     return new ServiceStatus(
         withoutDigest(image(spec)),
+        ImageReference.parse(image(spec)).flatMap(ImageReference::digest),
         content(spec.path("Labels").path(ServiceHashLabel.NAME).asText()),
         desiredTasks(spec.path("Mode"), counts),
         nonNegative(counts.path("RunningTasks")),
@@ -169,6 +171,11 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
 
   private static String image(JsonNode spec) {
     return spec.path("TaskTemplate").path("ContainerSpec").path("Image").asText();
+  }
+
+  /** Returns the ID of the registry login that the service has, or an empty string. */
+  String registryLogin() {
+    return json.path("Spec").path("Labels").path(ServiceCredentials.LABEL).asText();
   }
 
   /** Returns the image of the current or previous spec that has the given content label. */

@@ -10,8 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 
 /** Extracts from {@code GET /tasks} why the tasks of a service exited or could not start. */
@@ -26,8 +28,13 @@ final class TaskErrors {
 
   private final Map<String, List<JsonNode>> byService = new HashMap<>();
   private final Map<String, String> hostnames = new HashMap<>();
+  private final ImageErrors imageErrors;
 
-  TaskErrors(JsonNode tasks, JsonNode members) {
+  TaskErrors(
+      JsonNode tasks,
+      JsonNode members,
+      Function<String, Optional<RegistryResponse>> registryResults) {
+    this.imageErrors = new ImageErrors(members, registryResults);
     for (JsonNode task : tasks) {
       byService.computeIfAbsent(task.path("ServiceID").asText(), id -> new ArrayList<>()).add(task);
     }
@@ -121,7 +128,8 @@ final class TaskErrors {
   private String describe(JsonNode task) {
     String host = hostnames.getOrDefault(task.path("NodeID").asText(), "");
     String location = host.isEmpty() ? "" : " (on " + host + ")";
-    return truncate(errorText(task.path("Status")) + unmetConstraints(task), location);
+    String error = truncate(errorText(task.path("Status")) + unmetConstraints(task), location);
+    return imageErrors.explain(task, location, error);
   }
 
   /** Lists the constraints, because swarm's error does not name them. */

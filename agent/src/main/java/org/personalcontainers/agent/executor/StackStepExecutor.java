@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.HostSystem;
@@ -23,9 +24,9 @@ import org.personalcontainers.core.step.SwarmStep;
 final class StackStepExecutor {
   private final DockerDaemon docker;
   private final HostSystem host;
-  private final Optional<RenderedStack> payload;
+  private final StepPayload payload;
 
-  StackStepExecutor(DockerDaemon docker, HostSystem host, Optional<RenderedStack> payload) {
+  StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload payload) {
     this.docker = docker;
     this.host = host;
     this.payload = payload;
@@ -37,6 +38,7 @@ final class StackStepExecutor {
         step.swarm(),
         swarm ->
             payload
+                .stack()
                 .map(stack -> deploy(step, stack, swarm))
                 .orElseGet(
                     () ->
@@ -57,7 +59,8 @@ final class StackStepExecutor {
             pinToLocalData(step.stack(), stack),
             placed ->
                 StepResults.from(
-                    docker.deploy(step.stack(), placed), remedy(step.stack(), stack, swarm)))
+                    docker.deploy(step.stack(), placed, payload.registries()),
+                    remedy(step.stack(), stack, swarm)))
         : StepResults.from(created);
   }
 

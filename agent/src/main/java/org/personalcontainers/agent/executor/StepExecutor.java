@@ -44,7 +44,7 @@ public final class StepExecutor {
     this.membership = new SwarmMembershipStepExecutor(docker, tokens);
     this.swarm = new SwarmStepExecutor(docker);
     this.networks = new NetworkStepExecutor(docker);
-    this.stacks = new StackStepExecutor(docker, host, payload.stack());
+    this.stacks = new StackStepExecutor(docker, host, payload);
     this.pool = new GlusterPoolStepExecutor(node, gluster, host);
     this.localStorage = new LocalStorageStepExecutor(gluster, host);
   }

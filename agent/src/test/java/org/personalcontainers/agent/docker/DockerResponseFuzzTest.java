@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.status.Fact;
@@ -109,7 +110,8 @@ class DockerResponseFuzzTest {
   void parsesServices(byte[] bytes) {
     readOrReject(
         () -> {
-          TaskErrors errors = new TaskErrors(JSON.readTree(TASKS), JSON.readTree(NODES));
+          TaskErrors errors =
+              new TaskErrors(JSON.readTree(TASKS), JSON.readTree(NODES), _ -> Optional.empty());
           SwarmStackService.parseAll(JSON.readTree(bytes))
               .forEach(service -> service.with(errors.latestError(service)));
         });
@@ -121,7 +123,7 @@ class DockerResponseFuzzTest {
     readOrReject(
         () -> {
           JsonNode tasks = TaskListReader.read(new ByteArrayInputStream(bytes));
-          TaskErrors errors = new TaskErrors(tasks, JSON.readTree(NODES));
+          TaskErrors errors = new TaskErrors(tasks, JSON.readTree(NODES), _ -> Optional.empty());
           SwarmStackService.parseAll(JSON.readTree(SERVICES)).forEach(errors::latestError);
         });
   }

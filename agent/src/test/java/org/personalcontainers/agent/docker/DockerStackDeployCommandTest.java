@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ class DockerStackDeployCommandTest {
               inputs.add(input);
               return result;
             },
+            Path.of("/nonexistent"),
             () -> cluster);
     return runner.deploy(BLOG, STACK);
   }

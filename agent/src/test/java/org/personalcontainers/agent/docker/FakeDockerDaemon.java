@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ final class FakeDockerDaemon implements AutoCloseable {
   private final Map<String, String> responses = new ConcurrentHashMap<>();
   private final Map<String, String> onceResponses = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final Map<String, String> registryAuths = new ConcurrentHashMap<>();
   private final Map<String, String> bodies = new ConcurrentHashMap<>();
   private final List<SocketChannel> clients = new CopyOnWriteArrayList<>();
   private final List<String> openStreams = new CopyOnWriteArrayList<>();
@@ -92,6 +94,11 @@ final class FakeDockerDaemon implements AutoCloseable {
     return bodies.getOrDefault(request, "");
   }
 
+  /** Returns the decoded registry credential of a matching request, or an empty string. */
+  String registryAuth(String request) {
+    return registryAuths.getOrDefault(request, "");
+  }
+
   private void serve() {
     try {
       while (true) {
@@ -119,7 +126,7 @@ final class FakeDockerDaemon implements AutoCloseable {
         new BufferedReader(
             new InputStreamReader(Channels.newInputStream(client), StandardCharsets.UTF_8));
     String request = line(in).replaceFirst("/v1\\.[0-9]+", "").replace(" HTTP/1.1", "");
-    bodies.put(request, readBody(in));
+    bodies.put(request, readBody(request, in));
     requests.add(request);
     String stubbed =
         responses.getOrDefault(request, "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n");
@@ -147,11 +154,15 @@ final class FakeDockerDaemon implements AutoCloseable {
    * Reads the whole request, because closing with unread data resets the connection while the
    * client is still writing.
    */
-  private static String readBody(BufferedReader in) throws IOException {
+  private String readBody(String request, BufferedReader in) throws IOException {
     int length = 0;
     for (String line = line(in); !line.isEmpty(); line = line(in)) {
       if (line.startsWith("Content-Length: ")) {
         length = Integer.parseInt(line.substring("Content-Length: ".length()));
+      }
+      if (line.startsWith("X-Registry-Auth: ")) {
+        byte[] json = Base64.getUrlDecoder().decode(line.split(" ", 2)[1]);
+        registryAuths.put(request, new String(json, StandardCharsets.UTF_8));
       }
     }
     StringBuilder body = new StringBuilder();

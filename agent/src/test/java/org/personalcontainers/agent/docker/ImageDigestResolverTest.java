@@ -23,7 +23,7 @@ class ImageDigestResolverTest extends StackDaemonFixture {
 
   @BeforeEach
   void createResolver() {
-    resolver = new ImageDigestResolver(daemon.client(), () -> now);
+    resolver = new ImageDigestResolver(new DockerRegistryApi(daemon.client()), () -> now);
   }
 
   private static String compose(String image, String content) {
@@ -62,7 +62,7 @@ class ImageDigestResolverTest extends StackDaemonFixture {
       String expected, String image, String content, List<SwarmStackService> running) {
     RenderedStack stack =
         new RenderedStack(compose(image, content), new TreeMap<>(), new TreeMap<>());
-    assertEquals(compose(expected, content), resolver.pin(running, stack).compose());
+    assertEquals(compose(expected, content), resolver.pin(running, stack, List.of()).compose());
   }
 
   @Test

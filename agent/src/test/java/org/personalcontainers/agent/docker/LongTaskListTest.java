@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -107,7 +108,8 @@ class LongTaskListTest extends StackDaemonFixture {
         Path docker = Path.of(socket[0]);
         Duration timeout = Duration.ofMinutes(1);
         StackInspector inspector =
-            new StackInspector(new DockerApiClient(docker, timeout), timeout);
+            new StackInspector(
+                new DockerApiClient(docker, timeout), timeout, _ -> Optional.empty());
         System.out.print(inspector.inspect(JsonNodeFactory.instance.arrayNode()));
         System.out.print(failedTaskLogs(docker));
       } finally {
@@ -151,7 +153,10 @@ class LongTaskListTest extends StackDaemonFixture {
       Lock largeResponseLock = new ReentrantLock(true);
       Duration timeout = Duration.ofMinutes(1);
       StackInspector inspector =
-          new StackInspector(new DockerApiClient(docker, timeout, largeResponseLock), timeout);
+          new StackInspector(
+              new DockerApiClient(docker, timeout, largeResponseLock),
+              timeout,
+              _ -> Optional.empty());
       return List.of(
           () -> "inspected " + serviceCount(inspector),
           () -> "counted " + inspector.taskCounts().ifKnown().orElseThrow().size(),

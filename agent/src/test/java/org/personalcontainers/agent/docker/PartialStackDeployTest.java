@@ -14,7 +14,6 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.status.Fact;
 
 /** Only changed services are sent to swarm, because it treats every update as a change. */
 class PartialStackDeployTest extends StackDaemonFixture {
@@ -50,19 +49,22 @@ class PartialStackDeployTest extends StackDaemonFixture {
   @BeforeEach
   void createOperations() {
     operations =
-        new StackOperations(
-            daemon.client(),
+        StackDaemonFixture.operations(
+            daemon,
+            directory,
             (timeout, argv, input) -> {
               commands.add(String.join(" ", argv) + "\n" + input);
               return new CommandRunner.Exited(0, "", "");
             },
-            () -> Fact.unknown("not observed"));
+            StackOperations.REMOVAL_TIMEOUT);
   }
 
   private DaemonResult deploy(String compose, String... services) {
     daemon.stub("GET /services" + FILTER, 200, "[" + String.join(",", services) + "]");
     return operations.deploy(
-        new StackName("blog"), new RenderedStack(compose, new TreeMap<>(), new TreeMap<>()));
+        new StackName("blog"),
+        new RenderedStack(compose, new TreeMap<>(), new TreeMap<>()),
+        List.of());
   }
 
   private void assertDeployedOnly(String included, String excluded) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
@@ -50,7 +52,8 @@ abstract class StackDaemonFixture {
         200,
         """
         [{"ID":"node2","Version":{"Index":21},"Spec":{"Role":"manager","Availability":"active"},
-          "Description":{"Hostname":"pi2"},"Status":{"State":"%s","Addr":"10.0.0.2"}}]
+          "Description":{"Hostname":"pi2","Platform":{"Architecture":"aarch64"}},
+          "Status":{"State":"%s","Addr":"10.0.0.2"}}]
         """
             .formatted(state));
   }
@@ -58,6 +61,15 @@ abstract class StackDaemonFixture {
   @AfterEach
   void tearDown() throws IOException {
     daemon.close();
+  }
+
+  static StackOperations operations(
+      FakeDockerDaemon daemon, Path runDirectory, CommandRunner runner, Duration removalTimeout) {
+    return new StackOperations(
+        daemon.client(),
+        new DockerStackDeployCommand(runner, runDirectory, () -> Fact.unknown("not observed")),
+        new DockerRegistryApi(daemon.client()),
+        removalTimeout);
   }
 
   static String encoded(String filters) {

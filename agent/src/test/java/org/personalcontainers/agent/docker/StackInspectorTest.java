@@ -96,7 +96,8 @@ class StackInspectorTest extends StackDaemonFixture {
   @Test
   void usesSwarmCountsAfterTimeout() {
     daemon.stub(SERVICES, 200, "[" + service(1, NO_UPDATE) + "]");
-    StackInspector noTimeLeft = new StackInspector(daemon.client(), Duration.ZERO);
+    StackInspector noTimeLeft =
+        new StackInspector(daemon.client(), Duration.ZERO, _ -> Optional.empty());
     SortedMap<StackName, StackStatus> status =
         noTimeLeft.inspect(JsonNodeFactory.instance.arrayNode()).ifKnown().orElseThrow();
     assertEquals(1, running(Objects.requireNonNull(status.get(new StackName("blog"))), "web"));

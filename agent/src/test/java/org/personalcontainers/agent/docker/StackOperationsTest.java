@@ -26,7 +26,6 @@ import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.status.Fact;
 
 /** Tests which requests are sent to the daemon, and in which order. */
 class StackOperationsTest {
@@ -59,13 +58,14 @@ class StackOperationsTest {
   void setUp() throws IOException {
     daemon = new FakeDockerDaemon(directory.resolve("docker.sock"));
     operations =
-        new StackOperations(
-            daemon.client(),
+        StackDaemonFixture.operations(
+            daemon,
+            directory,
             (timeout, argv, input) -> {
               deployed.add(input);
               return new CommandRunner.Exited(0, "", "");
             },
-            () -> Fact.unknown("not observed"));
+            StackOperations.REMOVAL_TIMEOUT);
     for (String kind : List.of("services", "configs", "secrets", "networks")) {
       daemon.stub("GET /" + kind + FILTER, 200, "[]");
     }
@@ -109,7 +109,7 @@ class StackOperationsTest {
   @Test
   void skipsUpToDateService() {
     stubRunningService(CONTENT, "completed");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
     assertTrue(deployed.isEmpty());
     assertEquals(1, daemon.requests().size());
   }
@@ -117,21 +117,21 @@ class StackOperationsTest {
   @Test
   void deploysChangedService() {
     stubRunningService("6".repeat(64), "completed");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
     assertEquals(List.of(COMPOSE), deployed);
   }
 
   @Test
   void retriesPausedUpdate() {
     stubRunningService(CONTENT, "paused");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
     assertEquals(1, deployed.size());
   }
 
   @Test
   void doesNotDeployWhenServicesAreUnknown() {
     daemon.stub("GET /services" + FILTER, 503, "{\"message\":\"not a swarm manager\"}");
-    assertInstanceOf(DaemonResult.Indeterminate.class, operations.deploy(BLOG, stack()));
+    assertInstanceOf(DaemonResult.Indeterminate.class, operations.deploy(BLOG, stack(), List.of()));
     assertTrue(deployed.isEmpty());
   }
 
@@ -142,7 +142,7 @@ class StackOperationsTest {
     daemon
         .stub("POST /configs/create", 201, "{\"ID\":\"c1\"}")
         .stub("POST /secrets/create", 409, "{\"message\":\"name conflicts\"}");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
     assertEquals(List.of("POST /configs/create", "POST /secrets/create"), requests("POST"));
     assertEquals(1, deployed.size());
   }
@@ -152,7 +152,7 @@ class StackOperationsTest {
     configs.put(name("settings", "a"), object("a"));
     daemon.stub("POST /configs/create", 400, "{\"message\":\"config data must be smaller\"}");
     DaemonResult.Rejected result =
-        assertInstanceOf(DaemonResult.Rejected.class, operations.deploy(BLOG, stack()));
+        assertInstanceOf(DaemonResult.Rejected.class, operations.deploy(BLOG, stack(), List.of()));
     assertTrue(result.reason().contains("blog_settings"), result.reason());
     assertTrue(deployed.isEmpty());
   }
@@ -161,7 +161,7 @@ class StackOperationsTest {
   void doesNotDeployWhenSecretOutcomeIsUnknown() {
     secrets.put(name("password", "b"), object("b"));
     daemon.stub("POST /secrets/create", 500, "{\"message\":\"lost leader\"}");
-    assertInstanceOf(DaemonResult.Indeterminate.class, operations.deploy(BLOG, stack()));
+    assertInstanceOf(DaemonResult.Indeterminate.class, operations.deploy(BLOG, stack(), List.of()));
     assertTrue(deployed.isEmpty());
   }
 
@@ -189,7 +189,7 @@ class StackOperationsTest {
             """
                 .formatted(currentName))
         .stub("DELETE /configs/c4", 500, "{\"message\":\"not now\"}");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
     assertEquals(Set.of("DELETE /configs/c4"), Set.copyOf(requests("DELETE")));
   }
 
@@ -197,8 +197,8 @@ class StackOperationsTest {
     String stderr = "The network blog_back cannot be used with services.";
     CommandRunner docker = (timeout, argv, input) -> new CommandRunner.Exited(1, "", stderr);
     DaemonResult result =
-        new StackOperations(daemon.client(), docker, () -> Fact.unknown("not observed"))
-            .deploy(BLOG, stack());
+        StackDaemonFixture.operations(daemon, directory, docker, StackOperations.REMOVAL_TIMEOUT)
+            .deploy(BLOG, stack(), List.of());
     assertEquals(new DaemonResult.Rejected(stderr), result);
   }
 
@@ -239,11 +239,8 @@ class StackOperationsTest {
   }
 
   private StackOperations withRemovalTimeout(Duration timeout) {
-    return new StackOperations(
-        daemon.client(),
-        (limit, argv, input) -> new CommandRunner.Aborted("none"),
-        () -> Fact.unknown("not observed"),
-        timeout);
+    return StackDaemonFixture.operations(
+        daemon, directory, (limit, argv, input) -> new CommandRunner.Aborted("none"), timeout);
   }
 
   @Test
@@ -295,7 +292,7 @@ class StackOperationsTest {
     daemon.stub("GET /services" + FILTER, 200, "[]");
     daemon.stub("GET /configs" + FILTER, 200, "[]").stub("GET /secrets" + FILTER, 200, "[]");
     String unparsable = COMPOSE.replace("image:", "picture: x\n    image:");
-    operations.deploy(BLOG, new RenderedStack(unparsable, configs, secrets));
+    operations.deploy(BLOG, new RenderedStack(unparsable, configs, secrets), List.of());
     assertEquals(1, deployed.size(), deployed::toString);
   }
 }

@@ -17,7 +17,9 @@ class TaskErrorsTest extends StackDaemonFixture {
         "\"State\":\"failed\",\"Message\":\"started\",\"Err\":\"task: non-zero exit (1)\"";
     String rejected = "\"State\":\"rejected\",\"Err\":\"No such image: blog:1\"";
     assertEquals(
-        Optional.of("No such image: blog:1 (on pi2)"),
+        Optional.of(
+            "cannot pull image blog:1 (on pi2): check the image name, the registry login and the"
+                + " node's network"),
         taskError(
             NO_UPDATE,
             task("blog:1", "2026-11-29T10:00:07Z", failed),

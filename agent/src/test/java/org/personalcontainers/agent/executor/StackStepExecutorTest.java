@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.HostSystem;
@@ -69,7 +70,8 @@ class StackStepExecutorTest {
                   }
                   default -> recordCall(method.getName() + " " + arguments[0]);
                 });
-    return new StackStepExecutor((DockerDaemon) docker, host(), payload);
+    return new StackStepExecutor(
+        (DockerDaemon) docker, host(), payload.map(StepPayload::of).orElse(StepPayload.NONE));
   }
 
   private HostSystem host() {

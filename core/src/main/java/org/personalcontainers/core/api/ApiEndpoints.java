@@ -23,6 +23,7 @@ import static org.personalcontainers.core.api.ApiParameters.LOG_SINCE;
 import static org.personalcontainers.core.api.ApiParameters.LOG_TAIL;
 import static org.personalcontainers.core.api.ApiParameters.NODE;
 import static org.personalcontainers.core.api.ApiParameters.REASON;
+import static org.personalcontainers.core.api.ApiParameters.REGISTRY;
 import static org.personalcontainers.core.api.ApiParameters.REJECT_OLD_REVISION;
 import static org.personalcontainers.core.api.ApiParameters.REVISION;
 import static org.personalcontainers.core.api.ApiParameters.SECRET;
@@ -403,6 +404,26 @@ public final class ApiEndpoints {
           .role(DEPLOYER)
           .parameters(SECRET, DRY_RUN)
           .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, RegistryList> LIST_REGISTRIES =
+      declare("GET", "/v1/registries", "List registry logins, without their passwords")
+          .role(DEPLOYER)
+          .returns(RegistryList.class);
+  public static final ApiEndpoint<RegistryList.LoginRequest, RegistryList.Registry> REGISTRY_LOGIN =
+      declare(
+              "PUT",
+              "/v1/registries/{registry}",
+              "Verify and store the credentials for a registry; 422 if the verification fails")
+          .role(ADMIN)
+          .parameters(REGISTRY, DRY_RUN)
+          .body(RegistryList.LoginRequest.class)
+          .idempotent()
+          .returns(RegistryList.Registry.class);
+  public static final ApiEndpoint<NoBody, NoBody> REGISTRY_LOGOUT =
+      declare("DELETE", "/v1/registries/{registry}", "Remove the credentials for a registry")
+          .role(ADMIN)
+          .parameters(REGISTRY, DRY_RUN)
+          .returns(NoBody.class);
+
   public static final ApiEndpoint<NoBody, JoinKeyList> LIST_JOIN_KEYS =
       declare("GET", "/v1/keys", "List join keys, without their secrets")
           .role(ADMIN)

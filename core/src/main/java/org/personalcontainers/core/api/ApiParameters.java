@@ -3,6 +3,7 @@ package org.personalcontainers.core.api;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.SwarmServiceName;
+import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
@@ -31,6 +32,12 @@ public final class ApiParameters {
           CertificateDomain.class,
           "Domain of the certificate",
           "to list certificates, run: pcctl cert ls");
+  public static final ApiParameter<RegistryHost> REGISTRY =
+      new ApiParameter<>(
+          "registry",
+          RegistryHost.class,
+          "Host name and optional port of a registry; `docker.io` for Docker Hub",
+          "to list registries, run: pcctl registry ls");
   public static final ApiParameter<ApprovalId> APPROVAL =
       new ApiParameter<>(
           "approval",

@@ -19,6 +19,7 @@ public record EventSubject(Kind kind, String name) {
     NODE,
     STACK,
     SECRET,
+    REGISTRY,
     CERTIFICATE,
     APPROVAL,
     JOIN_KEY,

@@ -3,10 +3,12 @@ package org.personalcontainers.core.json;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -57,6 +59,11 @@ public final class AgentProtocol {
     static final TypeCodec CODEC = new CodecFactory().of(CertificateBundle.class);
   }
 
+  private static final class Registries {
+    static final TypeCodec CODEC = new CodecFactory().of(RegistryRequest.ApplyCredentials.class);
+  }
+
+  private static final String REGISTRIES = "registries";
   private static final String TOKEN = "token";
   private static final String STACK = "stack";
   private static final String CERTIFICATES = "certificates";
@@ -99,6 +106,11 @@ public final class AgentProtocol {
     payload
         .certificates()
         .ifPresent(certificates -> fields.put(CERTIFICATES, Bundles.CODEC.write(certificates)));
+    if (!payload.registries().isEmpty()) {
+      fields.put(
+          REGISTRIES,
+          Registries.CODEC.write(new RegistryRequest.ApplyCredentials(payload.registries())));
+    }
     return bytes(new JsonValue.Fields(fields));
   }
 
@@ -150,7 +162,11 @@ public final class AgentProtocol {
                 .map(token -> (SwarmJoinTokenMessage) read(Secrets.CODEC, token)),
             optionalField(fields, STACK).map(stack -> (RenderedStack) read(Stacks.CODEC, stack)),
             optionalField(fields, CERTIFICATES)
-                .map(certificates -> (CertificateBundle) read(Bundles.CODEC, certificates)));
+                .map(certificates -> (CertificateBundle) read(Bundles.CODEC, certificates)),
+            optionalField(fields, REGISTRIES)
+                .map(all -> (RegistryRequest.ApplyCredentials) read(Registries.CODEC, all))
+                .map(RegistryRequest.ApplyCredentials::credentials)
+                .orElse(List.of()));
     return new StepEnvelope(request(fields.getOrDefault("request", new JsonValue.Null())), payload);
   }
 

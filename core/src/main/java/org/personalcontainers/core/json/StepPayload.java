@@ -1,8 +1,10 @@
 package org.personalcontainers.core.json;
 
+import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.image.RegistryCredential;
 
 /**
  * Secret data that is sent along with a step.
@@ -11,23 +13,34 @@ import org.personalcontainers.core.compose.RenderedStack;
  *     dispatch
  * @param stack the compose file for a deploy step
  * @param certificates the certificate bundle for an ingress node
+ * @param registries the registry credentials for a deploy step
  */
 public record StepPayload(
     Optional<SwarmJoinTokenMessage> token,
     Optional<RenderedStack> stack,
-    Optional<CertificateBundle> certificates) {
+    Optional<CertificateBundle> certificates,
+    List<RegistryCredential> registries) {
   public static final StepPayload NONE =
-      new StepPayload(Optional.empty(), Optional.empty(), Optional.empty());
+      new StepPayload(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+
+  public StepPayload {
+    registries = List.copyOf(registries);
+  }
 
   public static StepPayload of(SwarmJoinTokenMessage token) {
-    return new StepPayload(Optional.of(token), Optional.empty(), Optional.empty());
+    return new StepPayload(Optional.of(token), Optional.empty(), Optional.empty(), List.of());
   }
 
   public static StepPayload of(RenderedStack stack) {
-    return new StepPayload(Optional.empty(), Optional.of(stack), Optional.empty());
+    return new StepPayload(Optional.empty(), Optional.of(stack), Optional.empty(), List.of());
   }
 
   public static StepPayload of(CertificateBundle certificates) {
-    return new StepPayload(Optional.empty(), Optional.empty(), Optional.of(certificates));
+    return new StepPayload(
+        Optional.empty(), Optional.empty(), Optional.of(certificates), List.of());
+  }
+
+  public StepPayload withRegistries(List<RegistryCredential> credentials) {
+    return new StepPayload(token, stack, certificates, credentials);
   }
 }

@@ -1,10 +1,12 @@
 package org.personalcontainers.core.port;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.StackName;
@@ -98,8 +100,14 @@ public interface DockerDaemon {
    * Deploys or updates a stack and stores the objects that it needs. Returns Done once the swarm
    * has accepted it; {@link #cluster} shows whether it starts. Rejected if the compose file is
    * invalid or refers to an object that does not exist.
+   *
+   * @param registries each service gets the credential for the registry of its image
    */
-  DaemonResult deploy(StackName name, RenderedStack stack);
+  DaemonResult deploy(StackName name, RenderedStack stack, List<RegistryCredential> registries);
+
+  default DaemonResult deploy(StackName name, RenderedStack stack) {
+    return deploy(name, stack, List.of());
+  }
 
   /** Removes a stack, except for its volumes. */
   DaemonResult remove(StackName name);

@@ -2,10 +2,12 @@ package org.personalcontainers.core.status;
 
 import java.util.Optional;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.image.ImageReference;
 
 /**
  * A service of a stack, as reported by the swarm managers.
  *
+ * @param digest the digest that the image is pinned to
  * @param content the content hash from the service's label; empty if another tool deployed the
  *     service
  * @param desired the desired number of tasks
@@ -16,6 +18,7 @@ import org.personalcontainers.core.compose.ContentHash;
  */
 public record ServiceStatus(
     String image,
+    Optional<String> digest,
     Optional<ContentHash> content,
     int desired,
     int running,
@@ -23,6 +26,9 @@ public record ServiceStatus(
     Optional<String> error,
     long version,
     Optional<Integer> replicas) {
+  /** The start of the error of a task whose image could not be pulled. */
+  public static final String PULL_ERROR = "cannot pull image ";
+
   /** The state of the last update. */
   public enum Rollout {
     /** There was no update, or it has completed. */
@@ -48,10 +54,23 @@ public record ServiceStatus(
     return rollout == Rollout.STEADY && running >= desired;
   }
 
+  /** Returns the image with its digest, or empty if it is not a valid reference. */
+  public Optional<ImageReference> pinnedImage() {
+    return ImageReference.parse(image + digest.map(value -> "@" + value).orElse(""));
+  }
+
   /** Returns a builder for a healthy service with one task. */
   public static Builder builder(String image) {
     return new ServiceStatus(
-            image, Optional.empty(), 1, 1, Rollout.STEADY, Optional.empty(), 1, Optional.empty())
+            image,
+            Optional.empty(),
+            Optional.empty(),
+            1,
+            1,
+            Rollout.STEADY,
+            Optional.empty(),
+            1,
+            Optional.empty())
         .toBuilder();
   }
 
@@ -62,6 +81,7 @@ public record ServiceStatus(
   /** Builds a modified copy. */
   public static final class Builder {
     private String image;
+    private Optional<String> digest;
     private Optional<ContentHash> content;
     private int desired;
     private int running;
@@ -72,6 +92,7 @@ public record ServiceStatus(
 
     private Builder(ServiceStatus from) {
       image = from.image;
+      digest = from.digest;
       content = from.content;
       desired = from.desired;
       running = from.running;
@@ -83,6 +104,11 @@ public record ServiceStatus(
 
     public Builder image(String value) {
       image = value;
+      return this;
+    }
+
+    public Builder digest(Optional<String> value) {
+      digest = value;
       return this;
     }
 
@@ -122,7 +148,8 @@ public record ServiceStatus(
     }
 
     public ServiceStatus build() {
-      return new ServiceStatus(image, content, desired, running, rollout, error, version, replicas);
+      return new ServiceStatus(
+          image, digest, content, desired, running, rollout, error, version, replicas);
     }
   }
 }

@@ -82,7 +82,9 @@ class RealRegistryTest {
             RealRegistryTest::forwardWithoutVersion)) {
       DockerApiClient api = new DockerApiClient(socket, TIMEOUT);
       RenderedStack stack = new RenderedStack(compose(image), new TreeMap<>(), new TreeMap<>());
-      return new ImageDigestResolver(api, System::nanoTime).pin(List.of(), stack).compose();
+      return new ImageDigestResolver(new DockerRegistryApi(api), System::nanoTime)
+          .pin(List.of(), stack, List.of())
+          .compose();
     }
   }
 

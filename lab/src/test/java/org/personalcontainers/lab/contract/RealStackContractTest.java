@@ -103,7 +103,7 @@ class RealStackContractTest extends StackContract {
   void reportsMissingImageWithNode() {
     NodePorts node = manager();
     deployAndAwait(node, WEB_ONLY);
-    ServiceStatus web = awaitTaskError(node, WEB, "No such image: example.org/nothing:1");
+    ServiceStatus web = awaitTaskError(node, WEB, "cannot pull image example.org/nothing:1");
     assertEquals(0, web.running());
     assertTrue(web.error().orElseThrow().endsWith("(on " + node.name() + ")"));
   }
@@ -172,7 +172,7 @@ class RealStackContractTest extends StackContract {
     VariableValues values =
         VariableValues.plain(Map.of("DOMAIN", "lab.test", "PORTAINER_PASSWORD", "planted"));
     deployAndAwait(node, render(Files.readString(Path.of("../stacks/core/stack.yml")), values));
-    awaitTaskError(node, new ServiceName("portainer-agent"), "No such image: portainer/agent:");
+    awaitTaskError(node, new ServiceName("portainer-agent"), "cannot pull image portainer/agent:");
     assertEquals(1, count(node, "secret"));
   }
 
@@ -183,6 +183,6 @@ class RealStackContractTest extends StackContract {
     assertDone(() -> node.docker().create(PROXY));
     VariableValues values = VariableValues.plain(Map.of("WHOAMI_DOMAIN", "whoami.lab.test"));
     deployAndAwait(node, render(Files.readString(Path.of("../stacks/whoami/stack.yml")), values));
-    awaitTaskError(node, new ServiceName("whoami"), "No such image: traefik/whoami:");
+    awaitTaskError(node, new ServiceName("whoami"), "cannot pull image traefik/whoami:");
   }
 }

@@ -17,6 +17,7 @@ import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.UsageMonitor;
 import org.personalcontainers.transport.http.BoundedHttpClient;
@@ -36,6 +37,7 @@ public final class ApiWiring {
       StackTaskLookup.Source tasks,
       DockerVolumeSource volumes,
       Function<NodeSpec, BoundedHttpClient> agents,
+      RegistryGateway registries,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -50,6 +52,7 @@ public final class ApiWiring {
         tasks,
         volumes,
         agents,
+        registries,
         eventLog,
         usage,
         tracer,

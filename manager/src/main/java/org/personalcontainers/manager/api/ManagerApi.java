@@ -22,6 +22,8 @@ import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.exec.ExecRelay;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.registry.RegistryGateway;
+import org.personalcontainers.manager.registry.RegistryLogins;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -58,6 +60,7 @@ public final class ManagerApi implements RequestHandler {
       StackTaskLookup.Source tasks,
       DockerVolumeSource volumes,
       Function<NodeSpec, BoundedHttpClient> agents,
+      RegistryGateway registries,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -96,6 +99,8 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(new SecretEndpoints(context).all());
+    routes.addAll(
+        new RegistryEndpoints(new RegistryLogins(context, dependencies.registries())).all());
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
     routes.addAll(
         new UserEndpoints(

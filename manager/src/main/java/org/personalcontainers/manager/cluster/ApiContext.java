@@ -20,6 +20,7 @@ import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
 
@@ -199,6 +200,17 @@ public record ApiContext(
   /** Previews the plan for the given state, using the latest observations. */
   public PlanResponse plan(ClusterState state) {
     return PlanView.preview(state.planningInput(lastPass().input()));
+  }
+
+  /** Writes a document that is not part of the cluster state. */
+  public void write(DocumentWrite write) {
+    switch (cluster.write(List.of(write))) {
+      case StoreResult.Committed _ -> {}
+      case StoreResult.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
+      case StoreResult.NotLeader result ->
+          throw ApiException.noLeader(result.describe(), "try again");
+      case StoreResult result -> throw ApiException.conflict(result.describe(), "try again");
+    }
   }
 
   /** Commits a change to the cluster state that does not modify the spec. */

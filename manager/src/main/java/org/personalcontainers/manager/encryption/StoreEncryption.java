@@ -29,6 +29,7 @@ public final class StoreEncryption implements EncryptionKeyHolder {
           "events",
           "stack",
           "secret",
+          "registry",
           "certificate",
           "certificate-order",
           "acme-account");

@@ -20,6 +20,7 @@ import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
 import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.manager.certificates.AcmeSubprocess;
+import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.Bootstrapper;
@@ -31,6 +32,8 @@ import org.personalcontainers.manager.metrics.ManagerMetrics;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.registry.RegistryController;
+import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
@@ -120,6 +123,7 @@ public final class Manager implements AutoCloseable {
     admission.onEvent(eventLog);
     AgentStackClient stacks = new AgentStackClient(connector(self, paths));
     UsageMonitor usage = usageMonitor(lifecycle, connector(self, paths));
+    RegistryGateway registries = RegistryGateway.over(connector(self, paths));
     ManagerApi api =
         new ManagerApi(
             ApiWiring.of(
@@ -131,6 +135,7 @@ public final class Manager implements AutoCloseable {
                 stacks::tasks,
                 stacks::volumes,
                 connector(self, paths)::connect,
+                registries,
                 eventLog,
                 usage,
                 tracer,
@@ -153,8 +158,10 @@ public final class Manager implements AutoCloseable {
                 routes,
                 new UnixGroups(paths.groupFile())));
     BoundedHttpServer tlsServer = openPort(paths, self, api, routes);
+    ApiContext context = new ApiContext(lifecycle, clock, eventLog);
     List<Thread> backgroundTasks =
         List.of(
+            Thread.startVirtualThread(() -> new RegistryController(context, registries).run(log)),
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
             Thread.startVirtualThread(usage::run),
             Thread.startVirtualThread(() -> startKeyLifetimes(keys)));

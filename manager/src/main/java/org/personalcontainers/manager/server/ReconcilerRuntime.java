@@ -29,6 +29,7 @@ import org.personalcontainers.manager.reconciler.Reconciler;
 import org.personalcontainers.manager.reconciler.ReconcilerDependencies;
 import org.personalcontainers.manager.reconciler.ReconcilerThread;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.registry.RegistryLoginRecord;
 import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.store.DocumentStore;
 
@@ -80,7 +81,8 @@ public final class ReconcilerRuntime implements AutoCloseable {
       case SwarmStep.DeployStack deploy ->
           new StackRepository(store.all())
               .rendered(deploy.stack(), deploy.content())
-              .map(StepPayload::of);
+              .map(StepPayload::of)
+              .map(payload -> payload.withRegistries(RegistryLoginRecord.credentials(store.all())));
       case HostStep.InstallCertificates install ->
           Optional.of(new CertificateRepository(store.all()).bundle())
               .filter(bundle -> bundle.content().equals(install.content()))

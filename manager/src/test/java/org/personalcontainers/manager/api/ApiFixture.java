@@ -13,16 +13,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.FakeUsageSource;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -55,6 +58,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
       };
 
   private volatile Path agentSocket = Path.of("/nonexistent/agent.sock");
+  private volatile RegistryGateway registries = (_, _) -> new RegistryResponse.Done();
 
   public ApiFixture(FakeClusterAccess cluster) {
     this.cluster = cluster;
@@ -122,6 +126,14 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     agentSocket = socket;
   }
 
+  public void setRegistryGateway(RegistryGateway gateway) {
+    registries = gateway;
+  }
+
+  public ApiContext context() {
+    return new ApiContext(cluster, () -> now, eventLog);
+  }
+
   public void advanceClock(Duration duration) {
     now = now.plus(duration);
   }
@@ -144,6 +156,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             (node, stack) -> tasks.read(node, stack),
             (node, withSizes) -> volumes.read(node, withSizes),
             _ -> BoundedHttpClient.unix(agentSocket),
+            (node, request) -> registries.send(node, request),
             eventLog,
             usage,
             tracer,

@@ -80,6 +80,9 @@ class ApiRolesTest {
       deployer DELETE /v1/secrets/{secret}
       admin POST /v1/approvals/{approval}
       admin PUT /v1/spec
+      deployer GET /v1/registries
+      admin PUT /v1/registries/{registry}
+      admin DELETE /v1/registries/{registry}
       admin POST /v1/rollback
       admin POST /v1/recovery
       admin POST /v1/nodes/{node}/admit

@@ -34,6 +34,7 @@ import org.personalcontainers.manager.events.EventRepository;
 import org.personalcontainers.manager.join.AdmissionRecord;
 import org.personalcontainers.manager.join.JoinKeyRecord;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.registry.RegistryLoginRecord;
 import org.personalcontainers.manager.stack.SecretRecord;
 import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.manager.stack.VolumePins;
@@ -73,6 +74,7 @@ final class StoredStateSamplesTest {
           json("history", RevisionList.Revision.class),
           text("invited", MemberId::parse),
           json("key", JoinKeyRecord.class),
+          json("registry", RegistryLoginRecord.class),
           text("revoked-keys", RevokedKeys::parse),
           json("schema", StateSchema.StoredVersion.class),
           json("secret", SecretRecord.class),

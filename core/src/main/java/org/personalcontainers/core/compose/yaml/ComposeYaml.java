@@ -119,6 +119,24 @@ public final class ComposeYaml {
             YamlTreeEdits.with(service, "image", YamlTreeEdits.text(service.position(), image)));
   }
 
+  /** Prints a rendered file with a service label set on some services. */
+  public static String withDeployLabel(
+      ComposeFile rendered, String name, Map<ServiceName, String> values) {
+    return editServices(
+        rendered,
+        values,
+        (service, value) ->
+            YamlTreeEdits.update(
+                service,
+                "deploy",
+                deploy ->
+                    YamlTreeEdits.withSetting(
+                        YamlTreeEdits.withoutSetting(deploy, "labels", name),
+                        "labels",
+                        name,
+                        value)));
+  }
+
   /** Prints a rendered file with a placement constraint added to some services. */
   public static String withConstraints(ComposeFile rendered, Map<ServiceName, String> constraints) {
     return editServices(

@@ -1,6 +1,7 @@
 package org.personalcontainers.lab.sim.world;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.JoinToken;
@@ -259,7 +261,8 @@ final class SimulatedDocker implements DockerDaemon {
   }
 
   @Override
-  public DaemonResult deploy(StackName name, RenderedStack stack) {
+  public DaemonResult deploy(
+      StackName name, RenderedStack stack, List<RegistryCredential> registries) {
     return submitToLeader(
         "stack " + name, leadership -> SwarmStacks.deploy(leadership.state(), name, stack));
   }

@@ -1,0 +1,82 @@
+package org.personalcontainers.agent.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.image.RegistryHost;
+import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.status.ServiceStatus;
+
+/**
+ * Explains task errors that the image causes. Swarm reports every failed pull as "No such image",
+ * and a program for another architecture only by its exit code.
+ *
+ * @param nodes the response to {@code GET /nodes}
+ * @param registryResults returns the registry's last response for an image
+ */
+record ImageErrors(JsonNode nodes, Function<String, Optional<RegistryResponse>> registryResults) {
+  private static final Pattern PULL_FAILED =
+      Pattern.compile("No such image|was found but (does not|its platform)");
+
+  /** The platforms that each kernel architecture can run, the native one first. */
+  private static final Map<String, List<String>> PLATFORMS =
+      Map.of(
+          "x86_64", List.of("linux/amd64", "linux/386"),
+          "aarch64", List.of("linux/arm64", "linux/arm"),
+          "armv7l", List.of("linux/arm"),
+          "riscv64", List.of("linux/riscv64"));
+
+  /**
+   * Returns the error with its cause and remedy, or unchanged if the image is not the cause.
+   *
+   * @param location names the task's node
+   */
+  String explain(JsonNode task, String location, String error) {
+    Optional<ImageReference> image =
+        ImageReference.parse(task.at("/Spec/ContainerSpec/Image").asText());
+    Optional<RegistryResponse> result = image.map(ImageReference::value).flatMap(registryResults);
+    Optional<String> mismatch = result.flatMap(response -> platformMismatch(task, response));
+    if (image.isEmpty() || !PULL_FAILED.matcher(task.at("/Status/Err").asText()).find()) {
+      return mismatch.map(text -> error + ": " + text).orElse(error);
+    }
+    return ServiceStatus.PULL_ERROR
+        + image.get().withoutDigest()
+        + location
+        + ": "
+        + mismatch.orElseGet(() -> cause(image.get(), result));
+  }
+
+  private static String cause(ImageReference image, Optional<RegistryResponse> result) {
+    RegistryHost registry = image.registry();
+    if (result.isEmpty()) {
+      return "check the image name, the registry login and the node's network";
+    }
+    return result.get() instanceof RegistryResponse.Failed failed
+        ? failed.problem(registry) + "; " + failed.remedy(registry)
+        : "the image exists in "
+            + registry
+            + ", but the download failed; check the node's network and free disk space, and run"
+            + " there: journalctl -u docker";
+  }
+
+  private Optional<String> platformMismatch(JsonNode task, RegistryResponse result) {
+    if (!(result instanceof RegistryResponse.Manifest manifest) || manifest.platforms().isEmpty()) {
+      return Optional.empty();
+    }
+    return nodes
+        .valueStream()
+        .filter(node -> node.path("ID").equals(task.path("NodeID")))
+        .findFirst()
+        .map(node -> PLATFORMS.get(node.at("/Description/Platform/Architecture").asText()))
+        .filter(supported -> Collections.disjoint(supported, manifest.platforms()))
+        .map(
+            supported ->
+                "wrong architecture: the image is for %s, but the node is %s; use another image, or build it with: docker buildx build --platform %2$s"
+                    .formatted(String.join(", ", manifest.platforms()), supported.getFirst()));
+  }
+}

@@ -1,0 +1,107 @@
+package org.personalcontainers.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.image.RegistryCredential;
+import org.personalcontainers.core.image.RegistryRequest;
+import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.manager.registry.RegistryController;
+import org.personalcontainers.manager.registry.RegistryLoginRecord;
+
+/** Tests the registry commands against the real API. */
+final class RegistryTest extends ShopStackFixture {
+  private static final String PASSWORD = "planted-4711";
+
+  private final List<RegistryRequest> requests = new CopyOnWriteArrayList<>();
+
+  @BeforeEach
+  void acceptOnlyOnePassword() {
+    fixture.apiFixture().setRegistryGateway(this::respond);
+  }
+
+  private RegistryResponse respond(NodeSpec node, RegistryRequest request) {
+    requests.add(request);
+    return request instanceof RegistryRequest.Login(var login) && !login.password().equals(PASSWORD)
+        ? new RegistryResponse.Failed(RegistryResponse.Cause.LOGIN_REJECTED, "401")
+        : new RegistryResponse.Done();
+  }
+
+  private CliResult login(String password, String argument) {
+    return fixture.piped(
+        password + "\n", "registry", "login", argument, "-u", "ci", "--password-stdin");
+  }
+
+  private List<RegistryCredential> stored() {
+    return RegistryLoginRecord.credentials(cluster.documents());
+  }
+
+  @Test
+  void storesLoginAndNeverDisplaysPassword() {
+    assertEquals(
+        "Logged in to example.org:5000.\n", login(PASSWORD, "https://example.org:5000/v2/").out());
+    String shown =
+        fixture.run("registry", "ls", "--output", "json").out() + fixture.run("events").out();
+    assertTrue(shown.contains("\"ci\"") && shown.contains("logged in to registry"), shown);
+    assertFalse(shown.contains("planted"), shown);
+
+    List<RegistryCredential> first = stored();
+    login(PASSWORD, "example.org:5000");
+    assertEquals(first, stored());
+
+    assertEquals(ExitCode.SUCCESS, fixture.run("registry", "logout", "example.org:5000").code());
+    assertEquals(List.of(), stored());
+    assertTrue(fixture.run("registry", "logout").err().contains("not logged in to docker.io"));
+  }
+
+  @Test
+  void storesNothingForWrongPasswordOrDryRun() {
+    CliResult wrong = login("wrong", "ghcr.io");
+    assertTrue(wrong.err().contains("ghcr.io rejected the user name or password"), wrong.err());
+    assertEquals(ExitCode.SUCCESS, login(PASSWORD, "--dry-run").code());
+    assertEquals(List.of(), stored());
+  }
+
+  @Test
+  void promptsOnlyAtTerminal() {
+    assertEquals(ExitCode.INVALID_INPUT, fixture.run("registry", "login").code());
+    fixture.with(CliResult.HIDDEN, PASSWORD);
+    assertEquals(ExitCode.SUCCESS, fixture.atTerminal("anna\n", "registry", "login").code());
+    assertEquals("anna", stored().getFirst().username());
+  }
+
+  @Test
+  void leaderAppliesEachChangeOnceAndInspectsFailedImage() throws IOException {
+    fixture.run("stack", "deploy", shop(), "--yes");
+    reportService(ServiceStatus.Rollout.STEADY, 0, "cannot pull image shop:1: ...", 5);
+    RegistryController controller =
+        new RegistryController(fixture.apiFixture().context(), this::respond);
+    controller.runPass();
+    login(PASSWORD, "docker.io");
+    requests.clear();
+
+    controller.runPass();
+    controller.runPass();
+    assertEquals(
+        List.of(
+            new RegistryRequest.ApplyCredentials(stored()),
+            new RegistryRequest.Inspect(
+                new ImageReference("shop:1"), Optional.of(stored().getFirst()))),
+        requests);
+
+    fixture.run("registry", "logout");
+    controller.runPass();
+    assertEquals(new RegistryRequest.ApplyCredentials(List.of()), requests.getLast());
+  }
+}

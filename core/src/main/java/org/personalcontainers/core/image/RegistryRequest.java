@@ -1,0 +1,24 @@
+package org.personalcontainers.core.image;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A request from the leader to the agent on a swarm manager. */
+public sealed interface RegistryRequest {
+  /** The agent's endpoint. */
+  String PATH = "/v1/registry";
+
+  /** Checks that the registry accepts the credential. */
+  record Login(RegistryCredential credential) implements RegistryRequest {}
+
+  /** Gives every service that the cluster deployed the current credential for its image. */
+  record ApplyCredentials(List<RegistryCredential> credentials) implements RegistryRequest {
+    public ApplyCredentials {
+      credentials = List.copyOf(credentials);
+    }
+  }
+
+  /** Reads the image's manifest. The agent uses the result to explain why tasks fail. */
+  record Inspect(ImageReference image, Optional<RegistryCredential> credential)
+      implements RegistryRequest {}
+}
