@@ -3,7 +3,8 @@
 _pcctl() {
     local line=${COMP_LINE:0:COMP_POINT} words candidate
     # COMP_WORDS is not used, because bash also splits it at = and :.
-    read -ra words <<< "$line"
+    # shellcheck disable=SC2162 # a backslash escapes a space
+    read -a words <<< "$line"
     [[ $line == *[[:space:]] ]] && words+=("")
     # bash replaces only $2, the part after the last = or :.
     local prefix=${words[${#words[@]} - 1]%"$2"}
