@@ -54,6 +54,7 @@ import org.personalcontainers.agent.status.HostConfigFingerprint;
 import org.personalcontainers.agent.status.StatusCollector;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.TaskCountWatcher;
+import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.image.RegistryRequest;
@@ -106,6 +107,7 @@ final class Agent implements AutoCloseable {
   private final RevokedKeysFile revokedKeys;
   private final DockerEngine docker;
   private final StatusPoller poller;
+  private final UploadEndpoint uploads;
   private final MountMaintenanceLoop mountMaintenance;
   private final JobScheduler jobs;
   private final StepRecorder recorder;
@@ -134,6 +136,7 @@ final class Agent implements AutoCloseable {
     restoreIngress(host, log);
     refreshHostConfig(host, log);
     this.mountMaintenance = new MountMaintenanceLoop(host, log);
+    this.uploads = new UploadEndpoint(paths.root(), host::mounts);
     this.recorder = new StepRecorder(log);
     this.jobs = createScheduler(gluster, host);
     this.poller =
@@ -334,6 +337,7 @@ final class Agent implements AutoCloseable {
             AgentAuthorizer.Permission.EXECUTE,
             "POST /v1/steps",
             new StepEndpoint(jobs, clock, STEP_TIMEOUT))
+        .route(AgentAuthorizer.Permission.EXECUTE, "POST /v1/uploads", uploads)
         .route(
             AgentAuthorizer.Permission.EXECUTE, "GET /v1/join-token", new JoinTokenEndpoint(docker))
         .route(AgentAuthorizer.Permission.EXECUTE, "POST " + RegistryRequest.PATH, this::registry)

@@ -96,14 +96,6 @@ final class StackDeployTest extends ShopStackFixture {
   }
 
   @Test
-  void rejectsRelativeBindMount() throws IOException {
-    String compose = file("shop.yml", "services: {web: {image: a, volumes: ['./d:/d']}}\n");
-    CliResult result = fixture.run("stack", "deploy", compose);
-    assertEquals(ExitCode.INVALID_INPUT, result.code());
-    assertTrue(result.err().contains("./d is next to the compose file"), result.err());
-  }
-
-  @Test
   void rejectsOversizedFileLocally() throws IOException {
     String compose = file("shop.yml", "services: {web: {image: a}}\n" + "# x\n".repeat(1_300_000));
     CliResult result = fixture.run("stack", "deploy", compose);

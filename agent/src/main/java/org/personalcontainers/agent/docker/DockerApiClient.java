@@ -3,6 +3,8 @@ package org.personalcontainers.agent.docker;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
+import com.fasterxml.jackson.core.filter.TokenFilter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -31,6 +33,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.RequestNotSentException;
@@ -144,9 +147,49 @@ public final class DockerApiClient {
   /** Lists the objects of a kind that match one of the filter values. */
   DockerApiResponse list(String kind, String filter, Collection<String> values) {
     String path = filtered(kind, filter, values);
+    if (kind.equals(StackConfigsAndSecrets.CONFIGS)) {
+      return listConfigs(path);
+    }
     return kind.equals(TaskListReader.KIND)
         ? sendExclusively(path, MAX_STREAMED_BYTES, DockerApiClient::tasks)
         : sendExclusively(path, MAX_BYTES, DockerApiClient::json);
+  }
+
+  /** Docker lists configs with their content, which can exceed the heap and is skipped here. */
+  private DockerApiResponse listConfigs(String path) {
+    TokenFilter withoutData =
+        new TokenFilter() {
+          @Override
+          public @Nullable TokenFilter includeProperty(String name) {
+            return name.equals("Data") ? null : this;
+          }
+
+          @Override
+          public boolean includeEmptyArray(boolean contentsFiltered) {
+            return true;
+          }
+        };
+    try (BoundedHttpClient client = BoundedHttpClient.unix(socket);
+        StreamedResponse response =
+            client.stream("GET", PATH_PREFIX + path, Map.of(), new byte[0], timeout)) {
+      if (response.status() >= 300) {
+        return new DockerApiResponse.Failed(
+            response.status(), message(response.readAll(MAX_BYTES, timeout).text()));
+      }
+      JsonNode list =
+          response.parse(
+              timeout,
+              body ->
+                  JSON.readTree(
+                      new FilteringParserDelegate(
+                          JSON.createParser(body),
+                          withoutData,
+                          TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH,
+                          true)));
+      return list == null ? EMPTY : new DockerApiResponse.Ok(list);
+    } catch (IOException e) {
+      return classify(e);
+    }
   }
 
   /** Streams a long list to the consumer, one element at a time. */

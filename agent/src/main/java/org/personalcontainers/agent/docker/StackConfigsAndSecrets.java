@@ -85,7 +85,7 @@ final class StackConfigsAndSecrets {
         JsonNodeFactory.instance
             .objectNode()
             .put("Name", name.value())
-            .put("Data", object.content());
+            .put("Data", object.base64());
     ObjectNode labels = request.putObject("Labels");
     object.labels().forEach(labels::put);
     labels.put(SwarmStackService.STACK_LABEL, stack.value());

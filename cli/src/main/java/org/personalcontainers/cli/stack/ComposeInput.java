@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.spec.StackName;
@@ -35,7 +36,7 @@ public record ComposeInput(
           "stack.yml",
           "stack.yaml");
 
-  /** Far above the size that a manager accepts. */
+  /** Also the limit for a referenced file. Docker accepts no larger config. */
   static final int MAX_BYTES = 1024 * 1024;
 
   static ComposeInput of(String source, InputStream standardInput) {
@@ -123,7 +124,11 @@ public record ComposeInput(
     byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
     if (bytes.length > MAX_BYTES) {
       throw CliException.invalidInput(
-          label + " exceeds the maximum compose file size of " + MAX_BYTES / 1024 + " KB");
+          label
+              + " exceeds the maximum compose file size of "
+              + MAX_BYTES / 1024
+              + " KB\n"
+              + DeployStackRequest.TOO_LARGE_REMEDY);
     }
     return bytes;
   }

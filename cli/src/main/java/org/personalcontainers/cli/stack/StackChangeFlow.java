@@ -79,14 +79,18 @@ public record StackChangeFlow(
   }
 
   ExitCode execute(ApiCall<?, DeployStackResult> request) {
-    return execute(request, Optional.empty());
+    return execute(request, Optional.empty(), Optional.empty());
   }
 
-  private ExitCode execute(ApiCall<?, DeployStackResult> request, Optional<String> resetWarning) {
+  private ExitCode execute(
+      ApiCall<?, DeployStackResult> request,
+      Optional<String> resetWarning,
+      Optional<ComposeInput> compose) {
     DeployStackResult preview = client.send(request.dryRun());
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     printNotices(preview);
-    if (preview.outcome() == Outcome.UNCHANGED) {
+    LocalBindUploads uploads = LocalBindUploads.prepare(this, preview, compose);
+    if (preview.outcome() == Outcome.UNCHANGED && uploads.uploaders().isEmpty()) {
       return reportUnchanged(preview);
     }
     if (dryRun || format() == OutputFormat.TABLE) {
@@ -98,7 +102,10 @@ public record StackChangeFlow(
     }
     return switch (confirmRemovals(preview, resetWarning.isPresent())) {
       case NO -> ExitCode.FAILURE;
-      case YES -> awaitResult(sendChange(request));
+      case YES -> {
+        uploads.run();
+        yield awaitResult(sendChange(request).withMounts(preview.mounts()));
+      }
     };
   }
 
@@ -256,7 +263,7 @@ public record StackChangeFlow(
       Optional<ComposeFile> app = Optional.of(stack.file()).filter(_ -> compose.isApp());
       StackChangeFlow flow =
           new StackChangeFlow(client, args, console, name, goal, app, AppHealthCheck.DEFAULT);
-      ExitCode code = flow.execute(flow.deployRequest(stack), resetWarning);
+      ExitCode code = flow.execute(flow.deployRequest(stack), resetWarning, Optional.of(compose));
       boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
       if (code == ExitCode.SUCCESS && flow.format() == OutputFormat.TABLE && !dryRun) {
         StackUrls.of(stack.file()).forEach(url -> console.out().print(url + "\n"));
@@ -266,7 +273,7 @@ public record StackChangeFlow(
   }
 
   ApiCall<?, DeployStackResult> deployRequest(ValidatedStack stack) {
-    return ApiEndpoints.DEPLOY_STACK.call(stack.toRequest()).with(ApiParameters.STACK, name);
+    return ApiEndpoints.DEPLOY_STACK.call(stack.toRequest(console)).with(ApiParameters.STACK, name);
   }
 
   /** Prints what deploying the compose file would change. */

@@ -9,6 +9,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.MessageOutput;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.DeployStackRequest;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -50,14 +51,14 @@ final class StackCheckCommand implements CliCommand {
     OutputFormat format = OutputFormat.of(args);
     ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, ""), console.in());
     ValidatedStack stack = ValidatedStack.of(compose, ComposeVariables.resolve(args, compose));
-    String message = describe(stack);
+    String message = describe(stack, stack.toRequest(console));
     stack.notices().stream().map(CliMessageFormatter::describe).forEach(console::warn);
     MessageOutput.of("file", compose.label(), message).print(console.out(), format);
     return ExitCode.SUCCESS;
   }
 
-  private static String describe(ValidatedStack stack) {
-    int fileCount = stack.files().size();
+  private static String describe(ValidatedStack stack, DeployStackRequest request) {
+    int fileCount = request.files().size();
     return "%s is valid: %s%s"
         .formatted(
             stack.compose().label(),

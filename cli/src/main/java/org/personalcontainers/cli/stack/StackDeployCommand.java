@@ -33,8 +33,9 @@ final class StackDeployCommand implements CliCommand {
             List.of(
                 "Variables are read from .env next to the file, --env-file and --set; later sources"
                     + " win.",
-                "Configs, secrets and env_file entries are uploaded. Bind mounts must exist on the"
-                    + " nodes.",
+                "Configs, secrets and env_file entries are uploaded. A relative bind mount of a"
+                    + " small file becomes a config. A directory is uploaded to"
+                    + " /opt/docker/services/STACK, unless it already exists there.",
                 "",
                 "Waits until all services are running, or shows why they are not. A failed update"
                     + " is rolled back.",

@@ -12,7 +12,7 @@ import org.personalcontainers.core.spec.tree.YamlScalars;
 final class StackPlanText {
   private StackPlanText() {}
 
-  /** Returns the table of services, followed by the changed settings of each service. */
+  /** Returns the table of services, the changed settings of each service, and the mounts. */
   static List<TextTable> tables(DeployStackResult plan) {
     List<TextTable> tables = new ArrayList<>(List.of(StackTables.changes(plan)));
     for (DeployStackResult.Service service : plan.services()) {
@@ -23,6 +23,7 @@ final class StackPlanText {
         tables.add(new TextTable(lines));
       }
     }
+    tables.add(StackTables.mounts(plan));
     return tables;
   }
 

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.spec.HostPath;
 
 /** Formats stacks and their services as tables and progress lines. */
 public final class StackTables {
@@ -95,6 +97,26 @@ public final class StackTables {
     rows.add(List.of("SERVICE", "CHANGE"));
     for (DeployStackResult.Service service : change.services()) {
       rows.add(List.of(service.name().value(), StateLabels.ofConstant(service.kind().name())));
+    }
+    return new TextTable(rows.size() == 1 ? List.of() : rows);
+  }
+
+  static TextTable mounts(DeployStackResult change) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("MOUNT", "ON THE CLUSTER", "ACTION"));
+    for (BindMapping mount : change.mounts()) {
+      String action =
+          switch (mount.action()) {
+            case CONFIG -> "Deploy with the stack";
+            case CREATE -> "Create directory if missing";
+            case UPLOAD -> "Upload";
+            case KEEP -> "Keep existing data";
+          };
+      rows.add(
+          List.of(
+              mount.source().value(),
+              mount.path().map(HostPath::value).orElse("read-only config"),
+              action));
     }
     return new TextTable(rows.size() == 1 ? List.of() : rows);
   }

@@ -1,16 +1,19 @@
 package org.personalcontainers.cli.stack;
 
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -43,23 +46,41 @@ record ValidatedStack(
     };
   }
 
-  /**
-   * Returns the files to upload. Bind mounts are not uploaded; the manager reports how to provide
-   * them.
-   */
-  Map<ComposeRelativePath, byte[]> files() {
-    Map<ComposeRelativePath, byte[]> files = new TreeMap<>();
-    file.requiredFiles().stream()
-        .filter(reference -> reference.use() != RequiredFile.Use.BIND)
-        .map(RequiredFile::path)
-        .forEach(path -> files.put(path, compose.readRelative(path)));
-    return files;
+  /** Reads the referenced files. Fails if they exceed the manager's limits. */
+  DeployStackRequest toRequest(CliConsole console) {
+    SortedMap<ComposeRelativePath, String> files = new TreeMap<>();
+    for (RequiredFile required : file.requiredFiles()) {
+      files.put(required.path(), GzipCodec.encode(compose.readRelative(required.path())));
+    }
+    SortedMap<BindSourcePath, DeployStackRequest.BindSource> binds =
+        new LocalBindSources(compose, console).describe(file);
+    List<String> contents =
+        Stream.concat(
+                files.values().stream(),
+                binds.values().stream().flatMap(source -> source.content().stream()))
+            .toList();
+    checkSize(
+        "after compression",
+        contents.stream().mapToLong(String::length).sum(),
+        DeployStackRequest.MAX_COMPRESSED_BYTES);
+    checkSize(
+        "before compression",
+        contents.stream().mapToLong(text -> GzipCodec.decode(text).length).sum(),
+        DeployStackRequest.MAX_FILE_BYTES);
+    return new DeployStackRequest(
+        compose.label(),
+        compose.text(),
+        values.byName(),
+        files,
+        Optional.of(binds),
+        Optional.of(DeployStackRequest.Compression.GZIP));
   }
 
-  DeployStackRequest toRequest() {
-    SortedMap<ComposeRelativePath, String> files = new TreeMap<>();
-    files()
-        .forEach((path, content) -> files.put(path, Base64.getEncoder().encodeToString(content)));
-    return new DeployStackRequest(compose.label(), compose.text(), values.byName(), files);
+  private static void checkSize(String form, long bytes, int limit) {
+    if (bytes > limit) {
+      throw CliException.invalidInput(
+          "the stack is too large: its files have %d bytes %s, the limit is %d\n%s"
+              .formatted(bytes, form, limit, DeployStackRequest.TOO_LARGE_REMEDY));
+    }
   }
 }

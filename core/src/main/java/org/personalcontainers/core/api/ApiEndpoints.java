@@ -345,6 +345,18 @@ public final class ApiEndpoints {
           .parameters(STACK, DRY_RUN)
           .body(RestartStackRequest.class)
           .returns(DeployStackResult.class);
+  public static final ApiEndpoint<UploadPiece, UploadResult> UPLOAD_BIND_SOURCE =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/uploads",
+              "Upload a piece of a local bind mount source to the cluster volume; a dry run of the"
+                  + " deployment lists the sources; an existing path is never changed")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(UploadPiece.class)
+          .idempotent()
+          .returns(UploadResult.class);
+
   public static final ApiEndpoint<NoBody, DeployStackResult> STOP_STACK =
       declare("POST", "/v1/stacks/{stack}/stop", "Stop a stack and keep its revisions and volumes")
           .role(DEPLOYER)

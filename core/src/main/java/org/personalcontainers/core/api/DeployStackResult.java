@@ -13,6 +13,7 @@ import org.personalcontainers.core.spec.StackName;
  * @param services the services that are created, updated or removed
  * @param notices warnings about settings in the file that are ignored
  * @param diff a line diff against the previously deployed file, if any
+ * @param mounts what replaces the bind mounts of local paths; set only by a dry run
  */
 public record DeployStackResult(
     StackName stack,
@@ -20,10 +21,26 @@ public record DeployStackResult(
     ContentHash content,
     List<Service> services,
     List<String> notices,
-    String diff) {
+    String diff,
+    List<BindMapping> mounts) {
   public DeployStackResult {
+    mounts = List.copyOf(mounts);
     services = List.copyOf(services);
     notices = List.copyOf(notices);
+  }
+
+  public DeployStackResult(
+      StackName stack,
+      ApplySpecResult.Outcome outcome,
+      ContentHash content,
+      List<Service> services,
+      List<String> notices,
+      String diff) {
+    this(stack, outcome, content, services, notices, diff, List.of());
+  }
+
+  public DeployStackResult withMounts(List<BindMapping> newMounts) {
+    return new DeployStackResult(stack, outcome, content, services, notices, diff, newMounts);
   }
 
   /** For a change without a compose file. */

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.RequiredFile.Use;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -45,8 +46,7 @@ public record ComposeFile(
     Stream.of(
             files(configs, Use.CONFIG),
             files(secrets, Use.SECRET),
-            services.values().stream().flatMap(ComposeFile::envFiles),
-            services.values().stream().flatMap(ComposeFile::binds))
+            services.values().stream().flatMap(ComposeFile::envFiles))
         .flatMap(files -> files)
         .forEach(file -> required.putIfAbsent(file.path(), file));
     return List.copyOf(required.values());
@@ -104,13 +104,22 @@ public record ComposeFile(
         .map(path -> new RequiredFile(path, Use.ENVIRONMENT));
   }
 
-  private static Stream<RequiredFile> binds(ComposeService service) {
-    return service.resources().mounts().stream()
-        .flatMap(
-            mount ->
-                mount instanceof ServiceMount.LocalBind(var source, var _)
-                    ? Stream.of(new RequiredFile(source, Use.BIND))
-                    : Stream.empty());
+  /** Returns the sources of the bind mounts that are on the user's machine. */
+  public SortedSet<BindSourcePath> localBindSources() {
+    SortedSet<BindSourcePath> sources = new TreeSet<>();
+    for (ComposeService service : services.values()) {
+      for (ServiceMount mount : service.resources().mounts()) {
+        if (mount instanceof ServiceMount.LocalBind bind) {
+          sources.add(bind.source());
+        }
+      }
+    }
+    return sources;
+  }
+
+  /** Returns a copy with an edited document and the services that it now defines. */
+  public ComposeFile with(YamlNode.Mapping edited, SortedMap<ServiceName, ComposeService> parsed) {
+    return new ComposeFile(edited, parsed, networks, volumes, configs, secrets, values);
   }
 
   /** Omits the content, which may contain secrets. */

@@ -5,7 +5,6 @@ public record RequiredFile(ComposeRelativePath path, Use use) {
   public enum Use {
     CONFIG,
     SECRET,
-    ENVIRONMENT,
-    BIND
+    ENVIRONMENT
   }
 }

@@ -9,8 +9,8 @@ public sealed interface ServiceMount {
   /** A bind mount of an absolute path on the node. */
   record HostBind(String source, String target) implements ServiceMount {}
 
-  /** A bind mount of a path relative to the compose file, which is uploaded with it. */
-  record LocalBind(ComposeRelativePath source, String target) implements ServiceMount {}
+  /** A bind mount of a path on the user's machine. The manager replaces it before rendering. */
+  record LocalBind(BindSourcePath source, String target) implements ServiceMount {}
 
   /** A named or anonymous volume. */
   record Volume(Optional<ResourceName> volume, String target) implements ServiceMount {}

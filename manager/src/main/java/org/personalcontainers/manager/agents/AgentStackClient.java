@@ -2,8 +2,10 @@ package org.personalcontainers.manager.agents;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.personalcontainers.core.api.AgentUploadRequest;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.api.UploadResult;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -13,7 +15,7 @@ import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestTarget;
 
-/** Reads container logs and tasks through the agent on a swarm manager node. */
+/** Reads container logs and tasks, and uploads files, through the agent on a swarm manager node. */
 public record AgentStackClient(AgentConnector connector) {
   /** Longer than the agent waits for a log line. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -37,9 +39,21 @@ public record AgentStackClient(AgentConnector connector) {
     return get(node, target, JsonCodec.large(DockerVolumes.class));
   }
 
+  public UploadResult upload(NodeSpec node, AgentUploadRequest request) throws IOException {
+    byte[] body = JsonCodec.of(AgentUploadRequest.class).write(request);
+    return call(
+        node, "POST", RequestTarget.of("/v1/uploads"), body, JsonCodec.of(UploadResult.class));
+  }
+
   private <T> T get(NodeSpec node, RequestTarget target, JsonCodec<T> codec) throws IOException {
+    return call(node, "GET", target, new byte[0], codec);
+  }
+
+  private <T> T call(
+      NodeSpec node, String method, RequestTarget target, byte[] body, JsonCodec<T> codec)
+      throws IOException {
     try (BoundedHttpClient agent = connector.connect(node)) {
-      ClientResponse response = agent.get(target.toString(), TIMEOUT);
+      ClientResponse response = agent.call(method, target.toString(), body, TIMEOUT);
       if (response.status() != 200) {
         throw new IOException(errorMessage(node, response));
       }

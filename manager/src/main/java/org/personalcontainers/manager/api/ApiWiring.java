@@ -18,6 +18,7 @@ import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
+import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.UsageMonitor;
 import org.personalcontainers.transport.http.BoundedHttpClient;
@@ -38,6 +39,7 @@ public final class ApiWiring {
       DockerVolumeSource volumes,
       Function<NodeSpec, BoundedHttpClient> agents,
       RegistryGateway registries,
+      BindSourceUploads.Sink uploads,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -53,6 +55,7 @@ public final class ApiWiring {
         volumes,
         agents,
         registries,
+        uploads,
         eventLog,
         usage,
         tracer,

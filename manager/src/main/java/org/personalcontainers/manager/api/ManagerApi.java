@@ -24,6 +24,7 @@ import org.personalcontainers.manager.exec.ExecRelay;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.registry.RegistryLogins;
+import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -61,6 +62,7 @@ public final class ManagerApi implements RequestHandler {
       DockerVolumeSource volumes,
       Function<NodeSpec, BoundedHttpClient> agents,
       RegistryGateway registries,
+      BindSourceUploads.Sink uploads,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -87,7 +89,8 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new SpecEndpoints(context).all());
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
-    routes.addAll(new StackEndpoints(context).all());
+    routes.addAll(
+        new StackEndpoints(context, new BindSourceUploads(context, dependencies.uploads())).all());
     routes.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
     StackTaskLookup tasks = new StackTaskLookup(context, dependencies.tasks());
     routes.add(

@@ -30,6 +30,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.DeployRequestParser;
 import org.personalcontainers.manager.stack.ServiceOverrider;
 import org.personalcontainers.manager.stack.StackHistoryView;
@@ -40,7 +41,7 @@ import org.personalcontainers.manager.stack.StackUpdater;
 import org.personalcontainers.manager.stack.StackView;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
-record StackEndpoints(ApiContext context) {
+record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
   private static final Set<PlanResponse.Kind> TRANSIENT_KINDS =
       EnumSet.of(PlanResponse.Kind.NODE, PlanResponse.Kind.DEPENDENCY, PlanResponse.Kind.SAFETY);
 
@@ -53,6 +54,10 @@ record StackEndpoints(ApiContext context) {
         ApiRoute.of(ApiEndpoints.SCALE_STACK, this::scale),
         ApiRoute.of(ApiEndpoints.RESTART_STACK, this::restart),
         ApiRoute.of(ApiEndpoints.DEPLOY_STACK, this::deploy),
+        ApiRoute.of(
+            ApiEndpoints.UPLOAD_BIND_SOURCE,
+            (apiRequest, piece) ->
+                uploads.upload(apiRequest.path(ApiParameters.STACK), piece, apiRequest)),
         ApiRoute.of(ApiEndpoints.ROLLBACK_STACK, this::rollback),
         ApiRoute.of(
             ApiEndpoints.STOP_STACK,
@@ -157,7 +162,7 @@ record StackEndpoints(ApiContext context) {
       throws InterruptedException {
     StackName name = apiRequest.path(ApiParameters.STACK);
     StackUpdater updater = new StackUpdater(context, name);
-    DeployStackResult change = updater.deploy(request, apiRequest);
+    DeployStackResult change = uploads.checkExisting(updater.deploy(request, apiRequest));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     return change;
   }

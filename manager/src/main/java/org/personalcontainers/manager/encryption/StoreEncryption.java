@@ -28,6 +28,7 @@ public final class StoreEncryption implements EncryptionKeyHolder {
           "user",
           "events",
           "stack",
+          "stack-file",
           "secret",
           "registry",
           "certificate",

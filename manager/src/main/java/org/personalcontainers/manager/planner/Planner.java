@@ -1,10 +1,12 @@
 package org.personalcontainers.manager.planner;
 
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.gluster.plan.GlusterPlanner;
 import org.personalcontainers.gluster.plan.LocalVolumePlanner;
 
@@ -26,6 +28,11 @@ public final class Planner {
           new StackPlanner(),
           new GlusterPlanner(),
           new LocalVolumePlanner());
+
+  /** Returns the node that deploys stacks and creates their directories, if the swarm is known. */
+  public static Optional<NodeName> deployingNode(PlanningInput input) {
+    return input.swarm().map(view -> StackPrerequisites.of(view, input).view().via());
+  }
 
   public Plan plan(PlanningInput input) {
     PlanBuilder builder = new PlanBuilder(input);

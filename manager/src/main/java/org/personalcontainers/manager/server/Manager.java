@@ -136,6 +136,7 @@ public final class Manager implements AutoCloseable {
                 stacks::volumes,
                 connector(self, paths)::connect,
                 registries,
+                stacks::upload,
                 eventLog,
                 usage,
                 tracer,

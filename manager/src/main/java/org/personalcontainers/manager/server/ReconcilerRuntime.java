@@ -80,7 +80,7 @@ public final class ReconcilerRuntime implements AutoCloseable {
     return switch (step) {
       case SwarmStep.DeployStack deploy ->
           new StackRepository(store.all())
-              .rendered(deploy.stack(), deploy.content())
+              .payload(deploy.stack(), deploy.content())
               .map(StepPayload::of)
               .map(payload -> payload.withRegistries(RegistryLoginRecord.credentials(store.all())));
       case HostStep.InstallCertificates install ->

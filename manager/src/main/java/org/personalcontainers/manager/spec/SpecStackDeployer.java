@@ -195,14 +195,20 @@ public record SpecStackDeployer(
     StackRevisionRetention retention =
         new StackRevisionRetention(repository, name, existing, observed, state.stacks());
     try {
-      StackRevision revision =
+      DeployRequestParser.Parsed parsed =
           new DeployRequestParser(
                   repository,
                   name,
                   specSettings,
                   before,
                   VolumePlacement.fromRecords(planningInput.apply(state), repository))
-              .parse(request, attribution)
+              .parse(request, state.spec(), attribution);
+      if (!repository.documents().keySet().containsAll(parsed.files().keySet())) {
+        // New large files do not fit into this commit.
+        return Optional.empty();
+      }
+      StackRevision revision =
+          parsed
               .revision()
               .withOverrides(before.map(StackRevision::overrides).orElseGet(TreeMap::new))
               .withCause("cluster.yml");

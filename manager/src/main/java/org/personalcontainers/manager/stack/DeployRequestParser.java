@@ -1,7 +1,6 @@
 package org.personalcontainers.manager.stack;
 
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
@@ -18,7 +18,6 @@ import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ConfigOrSecret;
 import org.personalcontainers.core.compose.RenderResult;
-import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackSetting;
@@ -26,6 +25,7 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
@@ -33,6 +33,7 @@ import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.Attribution;
 import org.personalcontainers.manager.cluster.NameListFormatter;
 import org.personalcontainers.manager.encryption.StoreEncryption;
+import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 
 /**
@@ -56,11 +57,18 @@ public record DeployRequestParser(
    * A valid, deployable stack revision.
    *
    * @param hostNames the host names that it serves over HTTPS
+   * @param files the documents that must be stored before the revision
    */
   public record Parsed(
-      StackRevision revision, List<String> warnings, SortedSet<CertificateDomain> hostNames) {}
+      StackRevision revision,
+      List<String> warnings,
+      SortedSet<CertificateDomain> hostNames,
+      List<BindMapping> mounts,
+      Map<DocumentName, String> files) {}
 
-  public Parsed parse(DeployStackRequest request, Attribution attribution) {
+  public Parsed parse(DeployStackRequest request, ClusterSpec spec, Attribution attribution) {
+    LocalBindPlan binds = new LocalBindPlan(name, spec);
+    Map<DocumentName, String> largeFiles = new TreeMap<>();
     checkNoConflictWithSpec(request);
     VariableValues settingValues = settingValues(request);
     VariableValues values =
@@ -75,10 +83,18 @@ public record DeployRequestParser(
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
         VolumePlacement.Placed placed = placement.place(name, file);
         yield new Parsed(
-            render(request, placed.file(), valuesToStore(request, settingValues), attribution),
+            render(
+                request,
+                placed.file(),
+                valuesToStore(request, settingValues),
+                attribution,
+                binds,
+                largeFiles),
             Stream.concat(warnings(request, file, warnings).stream(), placed.warnings().stream())
                 .toList(),
-            TraefikHostNames.of(file));
+            TraefikHostNames.of(file),
+            binds.mappings(),
+            largeFiles);
       }
     };
   }
@@ -183,9 +199,12 @@ public record DeployRequestParser(
       DeployStackRequest request,
       ComposeFile file,
       VariableValues values,
-      Attribution attribution) {
-    checkBinds(file);
-    return switch (ComposeYaml.render(file, name, files(request), repository.secrets())) {
+      Attribution attribution,
+      LocalBindPlan binds,
+      Map<DocumentName, String> largeFiles) {
+    RequestFiles files = new RequestFiles(request);
+    return switch (ComposeYaml.render(
+        binds.rewrite(file, request, files), name, files, repository.secrets())) {
       case RenderResult.MissingFiles(List<ComposeRelativePath> paths) ->
           throw ApiException.badRequest(
               "files referenced by "
@@ -203,7 +222,7 @@ public record DeployRequestParser(
                   attribution.by(),
                   request.file(),
                   request.text(),
-                  stack,
+                  StackFileRepository.detach(name, binds.withConfigs(stack), largeFiles),
                   services,
                   Optional.of(secrets).filter(found -> !found.references().isEmpty()),
                   Optional.of(values.byName()).filter(found -> !found.isEmpty()),
@@ -214,42 +233,10 @@ public record DeployRequestParser(
   private static StackRevision checkSize(StackRevision revision) {
     if (revision.size() > MAX_REVISION_BYTES) {
       throw ApiException.badRequest(
-          "the stack is too large: %d bytes including configs and secrets, the limit is %d"
+          "the stack is too large: %d bytes without its large files, the limit is %d"
               .formatted(revision.size(), MAX_REVISION_BYTES),
-          "move large files to the cluster volume and mount them from there");
+          DeployStackRequest.TOO_LARGE_REMEDY);
     }
     return revision;
-  }
-
-  private static Map<ComposeRelativePath, byte[]> files(DeployStackRequest request) {
-    Map<ComposeRelativePath, byte[]> files = new TreeMap<>();
-    try {
-      request.files().forEach((path, text) -> files.put(path, Base64.getDecoder().decode(text)));
-    } catch (IllegalArgumentException e) {
-      throw ApiException.badRequest(
-          "a file is not valid base64: " + e.getMessage(), "encode the file in base64");
-    }
-    return files;
-  }
-
-  /**
-   * Rejects bind mounts of local files: a mount source must exist on every node that can run the
-   * service.
-   */
-  private static void checkBinds(ComposeFile file) {
-    List<String> problems =
-        file.requiredFiles().stream()
-            .filter(localFile -> localFile.use() == RequiredFile.Use.BIND)
-            .map(
-                localFile ->
-                    "bind mount source ./"
-                        + localFile.path()
-                        + " is next to the compose file and does not exist on the nodes: copy it to"
-                        + " the cluster volume and use that path, such as /opt/docker/config/...,"
-                        + " or define a small file under configs in the compose file")
-            .toList();
-    if (!problems.isEmpty()) {
-      throw ApiException.invalidStack(problems, "copy the files and try again");
-    }
   }
 }

@@ -16,6 +16,7 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.yaml.ComposePrivileges;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeSpec;
@@ -77,6 +78,17 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
           "running stack \"" + name + "\"",
           privileges(name).find(content),
           "remove these settings, or ask an admin to deploy the stack; see docs/guides/users.md");
+    }
+  }
+
+  /** Checks that the caller can create this path for the stack. */
+  void checkUpload(StackName name, HostPath path) {
+    checkChange(name);
+    if (caller.role() != UserRole.ADMIN) {
+      reject(
+          "uploading to " + path,
+          privileges(name).bind(path.value()).stream().toList(),
+          "ask an admin to do this");
     }
   }
 

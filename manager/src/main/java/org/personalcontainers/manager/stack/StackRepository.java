@@ -168,6 +168,12 @@ public record StackRepository(
   }
 
   /** Returns the payload for a deploy step with this content. */
+  public Optional<RenderedStack> payload(StackName stack, ContentHash content) {
+    return rendered(stack, content)
+        .flatMap(found -> new StackFileRepository(documents).attach(stack, found));
+  }
+
+  /** Returns the stack with this content, without the content of its large files. */
   public Optional<RenderedStack> rendered(StackName stack, ContentHash content) {
     return find(stack, content)
         .flatMap(revision -> resolveSecrets(stack, revision))
@@ -193,7 +199,35 @@ public record StackRepository(
             .filter(document -> !written.contains(document.name()))
             .mapToLong(document -> document.content().size())
             .sum();
-    return others + DocumentSet.bytes(writes);
+    return others + DocumentSet.bytes(writes) + fileBytes(writes, written);
+  }
+
+  /** Counts the files that revisions refer to after the writes. All others are deleted. */
+  private long fileBytes(List<DocumentWrite> writes, Set<DocumentName> written) {
+    Stream<StoredDocument> remaining =
+        new StackFileRepository(documents)
+            .stacks().stream()
+                .flatMap(stack -> documents(stack).stream())
+                .filter(document -> !written.contains(document.name()));
+    Stream<StoredDocument> added =
+        writes.stream()
+            .flatMap(
+                write ->
+                    write instanceof DocumentWrite.Put put
+                        ? Stream.of(
+                            new StoredDocument(put.name(), put.expectedRevision(), put.content()))
+                        : Stream.empty());
+    return Stream.concat(remaining, added)
+        .flatMap(
+            document ->
+                read(document).stream()
+                    .flatMap(
+                        revision ->
+                            StackFileRepository.referenced(
+                                StackFileRepository.stackOf(document.name()), revision.stack())))
+        .distinct()
+        .mapToLong(StackFileRepository.Chunk::bytes)
+        .sum();
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -25,7 +26,6 @@ import org.personalcontainers.manager.cluster.ApiException;
 
 /** Looks up the desired and the last observed state of one stack. */
 public record StackStateLookup(ApiContext context, StackName name) {
-  private static final int MAX_BYTES = 700_000;
 
   /** Well above the one-minute timeout of the Docker command. */
   private static final Duration MAX_DEPLOY_TIME = Duration.ofMinutes(5);
@@ -130,16 +130,16 @@ public record StackStateLookup(ApiContext context, StackName name) {
   public static SecretReferences.Resolved checkSize(SecretReferences.Resolved resolved) {
     long bytes = resolved.stack().compose().length();
     for (SwarmConfigOrSecret object : resolved.stack().secrets().values()) {
-      bytes += object.content().length();
+      bytes += object.encodedLength();
     }
     for (SwarmConfigOrSecret object : resolved.stack().configs().values()) {
-      bytes += object.content().length();
+      bytes += object.encodedLength();
     }
-    if (bytes > MAX_BYTES) {
+    if (bytes > DeployStackRequest.MAX_COMPRESSED_BYTES) {
       throw ApiException.badRequest(
-          "the stack is too large: %d bytes including its secrets, the limit is %d"
-              .formatted(bytes, MAX_BYTES),
-          "move large files to the cluster volume and mount them from there");
+          "the stack is too large: %d bytes after compression, the limit is %d"
+              .formatted(bytes, DeployStackRequest.MAX_COMPRESSED_BYTES),
+          DeployStackRequest.TOO_LARGE_REMEDY);
     }
     return resolved;
   }

@@ -41,13 +41,18 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       throws InterruptedException {
     context.lastPass();
     StackAuthorizer.of(context, apiRequest).checkChange(name);
-    DeployRequestParser.Parsed parsed = parser().parse(request, context.attribution(apiRequest));
+    DeployRequestParser.Parsed parsed =
+        parser().parse(request, context.state().spec(), context.attribution(apiRequest));
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = new ArrayList<>(parsed.warnings());
     warnings.addAll(missingEmailWarnings(parsed.hostNames()));
     warnings.addAll(missingIngressWarnings(parsed.hostNames()));
     warnings.addAll(networkWarnings(parsed.revision()));
-    return submit(parsed.revision(), warnings, apiRequest);
+    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+      return submit(parsed.revision(), warnings, apiRequest).withMounts(parsed.mounts());
+    }
+    return new StackFileWriter(context)
+        .commitWith(parsed.files(), () -> submit(parsed.revision(), warnings, apiRequest));
   }
 
   /** Without a certificate, browsers show a warning whose cause is not obvious. */
@@ -363,6 +368,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             new Proposal.Accepted(
                 state.withStacks(lookup.with(state.stacks(), new DesiredStack.Removed())),
                 StackRepository.of(context).deleteRevisions(name)));
+    new StackFileWriter(context).cleanUp();
     return new DeployStackResult(name, Outcome.CHANGED, content, services, warnings);
   }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.api.UploadResult;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.IpAddress;
@@ -26,6 +27,7 @@ import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
+import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.FakeUsageSource;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -50,6 +52,8 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private final Map<NodeName, FakeUsageSource> usageSources = new ConcurrentHashMap<>();
   private volatile Instant now = Instant.now();
   private final EventLog eventLog = new EventLog(PI1, () -> now);
+  private volatile BindSourceUploads.Sink uploads =
+      (_, request) -> new UploadResult(request.path(), UploadResult.UploadState.PENDING);
   private volatile StackTaskLookup.Source tasks = (_, _) -> new StackTasks(List.of());
   private volatile DockerVolumeSource volumes = (_, _) -> new DockerVolumes(List.of());
   private volatile StackLogSource logs =
@@ -105,6 +109,10 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     logs = source;
   }
 
+  public void setUploadSink(BindSourceUploads.Sink sink) {
+    uploads = sink;
+  }
+
   public void setTaskSource(StackTaskLookup.Source source) {
     tasks = source;
   }
@@ -157,6 +165,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             (node, withSizes) -> volumes.read(node, withSizes),
             _ -> BoundedHttpClient.unix(agentSocket),
             (node, request) -> registries.send(node, request),
+            (node, request) -> uploads.send(node, request),
             eventLog,
             usage,
             tracer,

@@ -69,6 +69,7 @@ class ApiRolesTest {
       deployer POST /v1/stacks/{stack}/rollback
       deployer POST /v1/stacks/{stack}/scale
       deployer POST /v1/stacks/{stack}/restart
+      deployer POST /v1/stacks/{stack}/uploads
       deployer POST /v1/stacks/{stack}/stop
       deployer POST /v1/stacks/{stack}/exec
       deployer POST /v1/exec/{session}

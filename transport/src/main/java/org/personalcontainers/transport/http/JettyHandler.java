@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpFields;
@@ -97,7 +98,20 @@ final class JettyHandler extends Handler.Abstract {
           "unsupported method; supported methods are " + String.join(", ", METHODS));
     }
     RequestTarget target = target(request.getHttpURI());
-    boolean member = isMember.test(connection.peer());
+    Function<byte[], ServerRequest> withBody =
+        body ->
+            new ServerRequest(
+                request.getMethod(),
+                target.path(),
+                target.query(),
+                body,
+                connection.peer(),
+                connection.origin(),
+                headers(request));
+    boolean member =
+        isMember.test(connection.peer())
+            || (request.getLength() > limits.unauthenticatedBodyBytes()
+                && handler.trusts(withBody.apply(new byte[0])));
     int length = length(request, member ? limits.bodyBytes() : limits.unauthenticatedBodyBytes());
     Semaphore budget = member ? memberBodyBytes : unauthenticatedBodyBytes;
     if (!budget.tryAcquire(length)) {
@@ -105,15 +119,7 @@ final class JettyHandler extends Handler.Abstract {
           ErrorCode.UNAVAILABLE, "too many large requests in progress; try again later");
     }
     try {
-      ServerRequest received =
-          new ServerRequest(
-              request.getMethod(),
-              target.path(),
-              target.query(),
-              body(request, length),
-              connection.peer(),
-              connection.origin(),
-              headers(request));
+      ServerRequest received = withBody.apply(body(request, length));
       connection.enter(Phase.HANDLER);
       ServerResponse result = handler.handle(received);
       logIfRefused(connection, received, result.status());

@@ -52,10 +52,17 @@ public final class RateLimitFilter {
 
   /** Applies the rate limit to the requests that are not exempt. */
   public RequestHandler wrap(RequestHandler handler, Predicate<ServerRequest> exempt) {
-    return request -> {
-      Duration wait = exempt.test(request) ? Duration.ZERO : tryAcquire(request);
+    return new RequestHandler() {
+      @Override
+      public ServerResponse handle(ServerRequest request) throws InterruptedException {
+        Duration wait = exempt.test(request) ? Duration.ZERO : tryAcquire(request);
+        return wait.isZero() ? handler.handle(request) : reject(wait);
+      }
 
-      return wait.isZero() ? handler.handle(request) : reject(wait);
+      @Override
+      public boolean trusts(ServerRequest withoutBody) {
+        return exempt.test(withoutBody);
+      }
     };
   }
 

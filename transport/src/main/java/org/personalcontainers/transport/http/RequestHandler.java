@@ -8,4 +8,12 @@ package org.personalcontainers.transport.http;
 @FunctionalInterface
 public interface RequestHandler {
   ServerResponse handle(ServerRequest request) throws InterruptedException;
+
+  /**
+   * Returns whether the headers of a request authenticate a peer that is not a member, which can
+   * then send a body as large as a member's. Called before the body is read; must not block.
+   */
+  default boolean trusts(ServerRequest withoutBody) {
+    return false;
+  }
 }

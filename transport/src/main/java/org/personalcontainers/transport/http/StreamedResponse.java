@@ -157,6 +157,17 @@ public final class StreamedResponse implements AutoCloseable {
         channel, System.nanoTime() + timeout.toNanos(), () -> buffer(maxBytes));
   }
 
+  /** Reads a body that is too large for memory. */
+  public interface BodyParser<T> {
+    T parse(InputStream body) throws IOException;
+  }
+
+  /** Passes the body to the parser as it arrives, without a size limit. */
+  public <T> T parse(Duration timeout, BodyParser<T> parser) throws IOException {
+    return ClientConnection.withDeadline(
+        channel, System.nanoTime() + timeout.toNanos(), () -> parser.parse(body()));
+  }
+
   private InputStream buffer(int maxBytes) throws IOException {
     List<InputStream> parts = new ArrayList<>();
     long size = 0;

@@ -332,6 +332,22 @@ class TlsServerAbuseTest {
     }
   }
 
+  @Test
+  void acceptsLargeBodyIfRequestIsExemptFromRateLimit() throws IOException {
+    ServerLimits limits = ServerLimits.forDaemon();
+    ClusterTls user = cluster.tls(CertificateRole.USER, "anna");
+    List<Integer> checkedBodies = new CopyOnWriteArrayList<>();
+    RequestHandler handler =
+        new RateLimitFilter(System::nanoTime, Thread::sleep)
+            .wrap(
+                _ -> ServerResponse.noContent(),
+                request -> checkedBodies.add(request.body().length));
+    try (BoundedHttpServer server = BoundedHttpServer.tls(ANY, () -> agent, limits, handler)) {
+      assertEquals(204, post(server, user, limits.unauthenticatedBodyBytes() + 1));
+      assertEquals(0, checkedBodies.getFirst(), "the request is checked before its body is read");
+    }
+  }
+
   private static int post(BoundedHttpServer server, ClusterTls tls, int bytes) throws IOException {
     try (BoundedHttpClient client =
         BoundedHttpClient.tls(server.address(), () -> tls, new ExpectedPeer.AnyKey())) {

@@ -121,7 +121,8 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> pr
     return problem.map(text -> "volumes: " + text).stream();
   }
 
-  private Optional<String> bind(String source) {
+  /** Returns the reason if only an admin can mount this host path. */
+  public Optional<String> bind(String source) {
     Optional<Path> path = normalize(source).filter(this::isOnClusterVolume);
     if (path.isEmpty()) {
       return Optional.of(source + " is a host path outside the cluster's volumes");

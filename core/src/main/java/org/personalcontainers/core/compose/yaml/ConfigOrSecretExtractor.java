@@ -83,7 +83,7 @@ final class ConfigOrSecretExtractor {
     return reference(entry, name);
   }
 
-  private static YamlNode reference(YamlNode entry, ContentHashedName name) {
+  static YamlNode reference(YamlNode entry, ContentHashedName name) {
     YamlNode.Mapping reference =
         YamlTreeEdits.with(
             YamlTreeEdits.empty(entry.position()),

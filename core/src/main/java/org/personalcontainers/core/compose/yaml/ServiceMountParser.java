@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -49,14 +49,9 @@ final class ServiceMountParser {
   }
 
   private static ServiceMount bind(String source, String target) {
-    if (source.startsWith("~")) {
-      throw new InvalidValueException(
-          quoted(source) + " is relative to a home directory (~), which swarm services do not have",
-          "use an absolute path on the nodes, or copy it to the directory of the compose file");
-    }
     return source.startsWith("/")
         ? new ServiceMount.HostBind(source, target)
-        : new ServiceMount.LocalBind(ComposeRelativePath.of(source), target);
+        : new ServiceMount.LocalBind(BindSourcePath.of(source), target);
   }
 
   private static String target(String path) {

@@ -1,0 +1,99 @@
+package org.personalcontainers.agent.upload;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.SortedMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.personalcontainers.core.api.AgentUploadRequest;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.transport.disk.IoErrorText;
+import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.http.ServerRequest;
+import org.personalcontainers.transport.http.ServerResponse;
+
+/** Handles POST /v1/uploads, which writes a piece of an upload or reports whether a path exists. */
+public final class UploadEndpoint implements RequestHandler {
+  private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(15);
+  private static final String BUSY = "the volume is busy or is not responding";
+
+  private final Path root;
+  private final Supplier<Fact<SortedMap<HostPath, MountStatus>>> mounts;
+
+  /** A call to a hung mount cannot be interrupted, so it must block no more than one thread. */
+  private final Semaphore worker = new Semaphore(1, true);
+
+  /**
+   * Creates the endpoint.
+   *
+   * @param root the root of the node's file system
+   */
+  public UploadEndpoint(Path root, Supplier<Fact<SortedMap<HostPath, MountStatus>>> mounts) {
+    this.root = root;
+    this.mounts = mounts;
+  }
+
+  @Override
+  public ServerResponse handle(ServerRequest request) throws InterruptedException {
+    if (!worker.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      return ServerResponse.error(ErrorCode.UNAVAILABLE, BUSY);
+    }
+    FutureTask<ServerResponse> task =
+        new FutureTask<>(
+            () -> {
+              try {
+                return execute(JsonCodec.of(AgentUploadRequest.class).read(request.body()));
+              } catch (DecodeException | IllegalArgumentException e) {
+                return ServerResponse.error(
+                    ErrorCode.BAD_REQUEST, "invalid upload: " + e.getMessage());
+              } catch (IOException e) {
+                return ServerResponse.error(ErrorCode.UNAVAILABLE, IoErrorText.of(e));
+              } finally {
+                worker.release();
+              }
+            });
+    Thread.ofPlatform().name("upload").daemon().start(task);
+    try {
+      return task.get(WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      return ServerResponse.error(ErrorCode.UNAVAILABLE, BUSY);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    }
+  }
+
+  private ServerResponse execute(AgentUploadRequest upload) throws IOException {
+    if (mounts
+        .get()
+        .ifKnown()
+        .map(all -> all.get(upload.volume()))
+        .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
+        .isEmpty()) {
+      throw new IOException(upload.volume() + " is not mounted or is not responding");
+    }
+    Path volume = Path.of(upload.volume().value());
+    UploadStaging staging =
+        new UploadStaging(
+            root.resolve(upload.volume().value().substring(1)).toAbsolutePath(),
+            volume.relativize(Path.of(upload.path().value())));
+    UploadResult.UploadState state =
+        upload.piece().isPresent()
+            ? staging.write(upload.piece().get(), Instant.now())
+            : staging.state();
+    return ServerResponse.json(
+        JsonCodec.of(UploadResult.class).write(new UploadResult(upload.path(), state)));
+  }
+}

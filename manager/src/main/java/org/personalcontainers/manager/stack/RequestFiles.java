@@ -1,0 +1,61 @@
+package org.personalcontainers.manager.stack;
+
+import java.util.AbstractMap;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.manager.cluster.ApiException;
+
+/**
+ * The files of a deploy request. Each is decoded when it is read, because the heap has no room for
+ * all of them. Reading fails once the total exceeds the limit.
+ */
+final class RequestFiles extends AbstractMap<ComposeRelativePath, byte[]> {
+  private final DeployStackRequest request;
+  private long total;
+
+  RequestFiles(DeployStackRequest request) {
+    this.request = request;
+  }
+
+  @Override
+  public byte @Nullable [] get(@Nullable Object path) {
+    String text = path instanceof ComposeRelativePath ? request.files().get(path) : null;
+    return text == null ? null : decode(String.valueOf(path), text);
+  }
+
+  @Override
+  public Set<Map.Entry<ComposeRelativePath, byte[]>> entrySet() {
+    return request.files().entrySet().stream()
+        .map(file -> Map.entry(file.getKey(), decode(file.getKey().value(), file.getValue())))
+        .collect(Collectors.toSet());
+  }
+
+  byte[] decode(String name, String text) {
+    byte[] content;
+    try {
+      content =
+          request.compression().isPresent()
+              ? GzipCodec.decode(text)
+              : Base64.getDecoder().decode(text);
+    } catch (IllegalArgumentException e) {
+      throw ApiException.badRequest(
+          "cannot decode file " + name + ": " + e.getMessage(),
+          "encode the file in base64, after gzip if the request sets compression");
+    }
+    total += content.length;
+    if (total > DeployStackRequest.MAX_FILE_BYTES) {
+      throw ApiException.badRequest(
+          "the stack is too large: its files exceed "
+              + DeployStackRequest.MAX_FILE_BYTES
+              + " bytes",
+          DeployStackRequest.TOO_LARGE_REMEDY);
+    }
+    return content;
+  }
+}
