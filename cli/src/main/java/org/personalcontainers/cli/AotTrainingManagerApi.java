@@ -1,5 +1,6 @@
 package org.personalcontainers.cli;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,10 +24,13 @@ import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
 import org.apache.hc.core5.http.impl.io.DefaultHttpRequestParser;
 import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
+import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.ExecEvent;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
@@ -84,7 +88,18 @@ final class AotTrainingManagerApi implements AutoCloseable {
     }
   }
 
-  private static byte[] respond(String path) {
+  private static byte[] respond(String path) throws IOException {
+    if (path.equals("/v1/whoami")) {
+      return JsonCodec.of(CallerIdentity.class)
+          .write(new CallerIdentity("root", UserRole.ADMIN, "local", CallerIdentity.Method.LOCAL));
+    }
+    if (path.endsWith("/exec")) {
+      ByteArrayOutputStream stream = new ByteArrayOutputStream();
+      ExecEvent.Writer events = new ExecEvent.Writer(stream);
+      events.write(new ExecEvent.Started("1"));
+      events.write(new ExecEvent.Exited(0));
+      return stream.toByteArray();
+    }
     if (path.equals("/v1/stacks")) {
       return JsonCodec.of(StackList.class).write(stacks());
     }

@@ -50,6 +50,7 @@ final class CliAotTraining {
           "stack deploy FILE --no-wait",
           "stack deploy FILE --name " + AotTrainingManagerApi.RUNNING,
           "stack ls",
+          "stack exec -u root " + AotTrainingManagerApi.RUNNING + " web true",
           "stack ps " + AotTrainingManagerApi.RUNNING);
 
   private static final String COMPOSE_FILE =

@@ -13,6 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the server's side of streamed responses. */
 @Timeout(120)
@@ -94,8 +96,9 @@ class StreamingServerTest {
     }
   }
 
-  @Test
-  void endsStreamIfClientStopsReading() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void endsStreamIfClientStopsReading(boolean hasOwnTimeout) throws Exception {
     CountDownLatch ended = new CountDownLatch(1);
     ServerResponse.StreamBody endless =
         out -> {
@@ -107,7 +110,10 @@ class StreamingServerTest {
             ended.countDown();
           }
         };
-    try (BoundedHttpServer server = serve(SHORT, endless);
+    ServerResponse.StreamBody withOwnTimeout =
+        ServerResponse.stream("text/plain", SHORT, endless).streamBody().orElseThrow();
+    try (BoundedHttpServer server =
+            hasOwnTimeout ? serve(Duration.ofDays(1), withOwnTimeout) : serve(SHORT, endless);
         RawClient _ = send(GET)) {
       ended.await();
       RawClient.eventually("the connection is released", () -> server.connections() == 0);
