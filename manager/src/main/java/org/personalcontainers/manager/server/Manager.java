@@ -96,24 +96,11 @@ public final class Manager implements AutoCloseable {
     ReconcileTracer tracer = new ReconcileTracer(clock, recorder);
     ReconcileCounters metrics = new ReconcileCounters(tracer);
     DeferredRequestHandler forwardedHandler = new DeferredRequestHandler();
-    LocalAgentSocketClient agent =
-        new LocalAgentSocketClient(BoundedHttpClient.unix(paths.agentSocket()));
+    var agent = new LocalAgentSocketClient(BoundedHttpClient.unix(paths.agentSocket()));
     CloneDetector cloneDetector = new CloneDetector(self, paths, log);
+    var observers = new ClusterRuntime.Observers(recorder, metrics, tracer, eventLog, log);
     ClusterLifecycle lifecycle =
-        new ClusterLifecycle(
-            storeFactory(paths, self, fatalHandler, eventLog),
-            self,
-            opened ->
-                new ClusterRuntime(
-                    opened,
-                    self,
-                    cloneDetector.connector(opened.store()),
-                    new ClusterRuntime.Observers(recorder, metrics, tracer, eventLog, log),
-                    new ClusterRuntime.Remotes(
-                        new PeerDiscovery(paths.ports().peer()),
-                        forwardedHandler,
-                        new AcmeSubprocess(paths.acmeDirectory()))));
-    lifecycle.resume();
+        resumeCluster(paths, self, fatalHandler, cloneDetector, observers, forwardedHandler);
     Bootstrapper bootstrapper =
         new Bootstrapper(
             lifecycle, agent, clock, random, tracer, SpecStackDeployer.forBootstrap(clock));
@@ -167,6 +154,32 @@ public final class Manager implements AutoCloseable {
             Thread.startVirtualThread(usage::run),
             Thread.startVirtualThread(() -> startKeyLifetimes(keys)));
     return new Manager(lifecycle, socket, tlsServer, eventLog, backgroundTasks);
+  }
+
+  private static ClusterLifecycle resumeCluster(
+      ManagerPaths paths,
+      ManagerIdentity self,
+      FatalErrorHandler fatalHandler,
+      CloneDetector cloneDetector,
+      ClusterRuntime.Observers observers,
+      DeferredRequestHandler forwardedHandler)
+      throws IOException {
+    ClusterLifecycle lifecycle =
+        new ClusterLifecycle(
+            storeFactory(paths, self, fatalHandler, observers.eventLog()),
+            self,
+            opened ->
+                new ClusterRuntime(
+                    opened,
+                    self,
+                    cloneDetector.connector(opened.store()),
+                    observers,
+                    new ClusterRuntime.Remotes(
+                        new PeerDiscovery(paths.ports().peer()),
+                        forwardedHandler,
+                        new AcmeSubprocess(paths.acmeDirectory()))));
+    lifecycle.resume();
+    return lifecycle;
   }
 
   private static RaftStoreFactory storeFactory(
