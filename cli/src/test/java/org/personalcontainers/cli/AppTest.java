@@ -6,10 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.status.ServiceStatus;
 
 /** Tests {@code pcctl app deploy} and the catalogue stacks against the real API. */
 final class AppTest extends ShopStackFixture {
@@ -154,8 +159,13 @@ final class AppTest extends ShopStackFixture {
     assertEquals(ExitCode.SUCCESS, fixture.run("app", "update", "shop", digest).code());
     assertTrue(documentText("stack/shop/3").contains(image + digest), documentText("stack/shop/3"));
     assertTrue(documentText("stack/shop/3").contains("A: b"), documentText("stack/shop/3"));
+    ServiceName service = new ServiceName("app");
+    ContentHash content =
+        ((DesiredStack.Running) desiredStack().orElseThrow()).services().get(service);
+    reportStack(
+        service, ServiceStatus.builder(image).content(Optional.ofNullable(content)).build());
     String list = fixture.run("app", "ls").out();
-    assertTrue(list.contains("shop  Running  " + image + digest), list);
+    assertTrue(list.contains("shop  Running  1/1       " + image + "@sha256:000000000000 "), list);
     assertFalse(list.contains("blog"), list);
     assertEquals(ExitCode.SUCCESS, fixture.run("app", "rollback", "shop").code());
     assertTrue(documentText("stack/shop/4").contains(image + ":2"), documentText("stack/shop/4"));

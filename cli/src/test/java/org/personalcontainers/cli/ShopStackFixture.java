@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -73,7 +74,12 @@ abstract class ShopStackFixture {
             .error(Optional.of(error).filter(text -> !text.isEmpty()))
             .version(version)
             .build();
-    StackStatus stack = new StackStatus(new TreeMap<>(java.util.Map.of(WEB, web)));
+    reportStack(WEB, web);
+  }
+
+  /** Makes swarm report a stack with only this service. */
+  void reportStack(ServiceName service, ServiceStatus status) {
+    StackStatus stack = new StackStatus(new TreeMap<>(Map.of(service, status)));
     for (String node : List.of("pi1", "pi2", "pi3")) {
       NodeName name = new NodeName(node);
       cluster.observe(name, withStack(stack, observation(name)));

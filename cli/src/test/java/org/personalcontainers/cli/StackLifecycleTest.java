@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -110,7 +111,7 @@ final class StackLifecycleTest extends ShopStackFixture {
   /** The first revision is kept, because it is unknown whether any later one ran. */
   @Test
   void keepsRecentAndPossiblyRunningRevisions() throws IOException {
-    for (int i = 1; i <= 7; i++) {
+    for (int i = 1; i <= 12; i++) {
       fixture.run("stack", "deploy", shop(), "--set", "V=" + i, "--no-wait");
     }
     String revisions =
@@ -118,8 +119,9 @@ final class StackLifecycleTest extends ShopStackFixture {
             .map(Object::toString)
             .filter(name -> name.startsWith("stack/shop/"))
             .map(name -> name.substring("stack/shop/".length()))
+            .sorted(Comparator.comparing(Integer::valueOf))
             .collect(Collectors.joining(" "));
-    assertEquals("1 3 4 5 6 7", revisions);
+    assertEquals("1 3 4 5 6 7 8 9 10 11 12", revisions);
   }
 
   @Test

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
@@ -24,7 +23,6 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ServiceStatus;
-import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.manager.stack.StackRepository;
 
 /** Tests ps, scale, restart, show, history and rollback against the real API. */
@@ -175,11 +173,7 @@ class StackOperationCommandsTest extends ShopStackFixture {
             .desired(0)
             .running(0)
             .build();
-    for (String node : List.of("pi1", "pi2", "pi3")) {
-      NodeName name = new NodeName(node);
-      cluster.observe(
-          name, withStack(new StackStatus(new TreeMap<>(Map.of(WEB, web))), observation(name)));
-    }
+    reportStack(WEB, web);
     assertMatches("shop +Modified +0/1 .*web was scaled from 1 to 0 with docker", run("stack ls"));
     Map<ServiceName, ContentHash> before = hashes();
     change("stack deploy " + shop());
@@ -202,12 +196,7 @@ class StackOperationCommandsTest extends ShopStackFixture {
     run(
         "app deploy shop:2 --name shop --domain old.example.org --domain new.example.org"
             + " --no-wait");
-    for (String node : List.of("pi1", "pi2", "pi3")) {
-      NodeName name = new NodeName(node);
-      cluster.observe(
-          name,
-          withStack(new StackStatus(new TreeMap<>(Map.of(app, rolledBack))), observation(name)));
-    }
+    reportStack(app, rolledBack);
     assertMatches("shop +Rolled back +1/1 +shop:1 +https://old.example.org( |\n)", run("app ls"));
     assertMatches(
         "\n2 .* Rolled back +deploy +shop:2.*\n1 .* Running +deploy +shop:1",

@@ -63,7 +63,7 @@ final class AppListCommand implements CliCommand {
               app.name().value(),
               StackTables.status(app),
               service.map(found -> found.running() + "/" + found.desired()).orElse(""),
-              service.map(StackList.Service::image).orElse(""),
+              service.map(found -> StackTables.shortImage(found.image())).orElse(""),
               String.join(", ", app.urls()),
               note(app)));
     }

@@ -59,7 +59,7 @@ public record StackHistoryCommand(StackKind kind) implements ApiGetCommand<Stack
               StateLabels.ofConstant(revision.status().name()),
               revision.cause(),
               revision.images().values().stream()
-                  .map(image -> image.replaceFirst("(@sha256:[0-9a-f]{12})[0-9a-f]*", "$1"))
+                  .map(StackTables::shortImage)
                   .distinct()
                   .collect(Collectors.joining(", ")),
               revision.rollbackReason().orElse("")));

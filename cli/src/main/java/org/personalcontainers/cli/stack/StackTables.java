@@ -41,6 +41,11 @@ public final class StackTables {
     return label(isIdle ? StackList.State.STOPPED : stack.state());
   }
 
+  /** Shortens a digest to the length that Docker shows. */
+  public static String shortImage(String image) {
+    return image.replaceFirst("(@sha256:[0-9a-f]{12})[0-9a-f]*", "$1");
+  }
+
   static TextTable stacks(StackList stacks) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NAME", "STATUS", "SERVICES", "SOURCE", "MESSAGE"));
@@ -70,7 +75,7 @@ public final class StackTables {
                 stack.name() + "_" + service.name(),
                 label(service.state()),
                 service.running() + "/" + service.desired(),
-                service.image(),
+                shortImage(service.image()),
                 service.note()));
       }
     }

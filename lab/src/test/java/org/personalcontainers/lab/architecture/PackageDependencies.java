@@ -37,7 +37,7 @@ record PackageDependencies(String root) {
           Map.entry("agent.status", Set.of()),
           Map.entry("agent.upload", Set.of()),
           Map.entry("agent.executor", Set.of()),
-          Map.entry("agent.server", Set.of("agent.status", "agent.jobs")),
+          Map.entry("agent.server", Set.of("agent.status", "agent.jobs", "agent.docker")),
           Map.entry("agent.jobs", Set.of()),
           Map.entry(
               "manager.api",

@@ -199,7 +199,9 @@ public record StackView(
   private static StackList.Stack withFile(
       StackList.Stack stack, RenderedServices file, List<ManualScale> scales) {
     List<StackList.Service> services =
-        stack.services().stream().map(service -> withScale(service, file, scales)).toList();
+        stack.services().stream()
+            .map(service -> withScale(withDigest(service, file), file, scales))
+            .toList();
     boolean isModified = stack.state() == State.RUNNING && !scales.isEmpty();
     return new StackList.Stack(
         stack.name(),
@@ -215,6 +217,23 @@ public record StackView(
         stack.source(),
         services,
         StackUrls.of(file.file()));
+  }
+
+  /**
+   * Observed images have no digest, but a digest that was deployed explicitly identifies the
+   * version.
+   */
+  private static StackList.Service withDigest(StackList.Service service, RenderedServices file) {
+    String image = file.images().getOrDefault(service.name(), "");
+    return service.state() == State.RUNNING && image.startsWith(service.image() + "@")
+        ? new StackList.Service(
+            service.name(),
+            image,
+            service.running(),
+            service.desired(),
+            service.state(),
+            service.note())
+        : service;
   }
 
   private static StackList.Service withScale(

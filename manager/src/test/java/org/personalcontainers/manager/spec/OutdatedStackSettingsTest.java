@@ -60,10 +60,10 @@ class OutdatedStackSettingsTest {
     assertEquals(200, fixture.deploy("shop", SHOP, Map.of()).status());
     applySpec("two");
     fixture.loseSwarmLeader();
-    for (int i = 0; i < 7; i++) {
+    for (int i = 0; i < 12; i++) {
       applySpec("bad" + i);
     }
-    assertNewestContains("shop", "shop:bad6");
+    assertNewestContains("shop", "shop:bad11");
     String oldest = fixture.storedRevisions("shop").getLast();
     assertTrue(oldest.contains("shop:two"), oldest);
   }
