@@ -50,6 +50,7 @@ import org.personalcontainers.agent.server.ObservationEndpoint;
 import org.personalcontainers.agent.server.StackTaskEndpoint;
 import org.personalcontainers.agent.server.StepEndpoint;
 import org.personalcontainers.agent.server.StepRecorder;
+import org.personalcontainers.agent.server.SwarmResourceEndpoint;
 import org.personalcontainers.agent.status.HostConfigFingerprint;
 import org.personalcontainers.agent.status.StatusCollector;
 import org.personalcontainers.agent.status.StatusPoller;
@@ -329,6 +330,10 @@ final class Agent implements AutoCloseable {
             AgentAuthorizer.Permission.OBSERVE,
             "GET /v1/docker-volumes",
             new DockerVolumeEndpoint(new DockerVolumeReader(paths.dockerSocket())))
+        .route(
+            AgentAuthorizer.Permission.OBSERVE,
+            "GET /v1/resources",
+            new SwarmResourceEndpoint(paths.dockerSocket(), largeResponseLock))
         .route(
             AgentAuthorizer.Permission.ROUTES,
             "GET /v1/routes",

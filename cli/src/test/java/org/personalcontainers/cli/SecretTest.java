@@ -206,11 +206,10 @@ final class SecretTest extends ShopStackFixture {
   }
 
   @Test
-  void warnsAboutSecretThatIsNotStored() throws IOException {
+  void rejectsSecretThatIsNotStored() throws IOException {
     CliResult deployed = fixture.run("stack", "deploy", stackUsingSecret(), "--no-wait");
-    assertSuccess(deployed);
-    assertTrue(
-        deployed.err().contains("secret \"token\" is not stored in the cluster"), deployed.err());
+    assertEquals(ExitCode.INVALID_INPUT, deployed.code());
+    assertTrue(deployed.err().contains("external secret \"token\" does not exist"), deployed.err());
   }
 
   @ParameterizedTest

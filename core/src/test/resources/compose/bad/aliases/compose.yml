@@ -3,5 +3,5 @@ services:
     image: *absent
     command: &a [*a]
     <<: text
-    labels: !!map {a: b}
+    labels: !reset {a: b}
     user: !reset null

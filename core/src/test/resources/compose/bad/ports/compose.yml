@@ -2,9 +2,9 @@ services:
   web:
     image: nginx
     ports:
-      - "127.0.0.1:8080:80"
-      - "[::1]:8081:80"
-      - {target: 80, published: 81, host_ip: 127.0.0.1}
+      - "192.168.1.5:8080:80"
+      - "[fd00::1]:8081:80"
+      - {target: 80, published: 81, host_ip: 192.168.1.5}
       - 80:80:80
       - eighty
       - "70000:80"

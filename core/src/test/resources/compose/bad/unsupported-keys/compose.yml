@@ -1,8 +1,8 @@
 include: [other.yml]
 services:
-  a: {image: a, extends: {service: b}}
+  a: {image: a, env_file: [{path: a, format: raw}, {required: false}]}
   b: {image: b, mem_limit: 64m, cpus: 0.5, scale: 2, replicas: 2}
-  c: {image: c, volumes_from: [a], volume_driver: x, profiles: [debug]}
+  c: {image: c, volumes_from: [a], volume_driver: x}
   d: {image: d, label_file: x, models: [a], memswap_limit: 1g, cpu_shares: 2}
   e:
     image: e

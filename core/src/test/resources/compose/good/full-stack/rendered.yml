@@ -18,8 +18,12 @@ services:
         mode: host
       - "6060-6061:7060-7061/udp"
     networks:
-      - proxy_traefik
-      - default
+      proxy_traefik:
+        aliases:
+          - ghost
+      default:
+        aliases:
+          - ghost
     volumes:
       - "content:/var/lib/ghost/content"
       - "./theme:/theme:ro"
@@ -52,7 +56,7 @@ services:
       labels:
         traefik.enable: "true"
         traefik.http.routers.web.rule: "Host(`blog.example.org`)"
-        org.personalcontainers.content: "98a180889aa33be8c87509d3f6a49f39d7215c20b62a6a12703d464d33e00f81"
+        org.personalcontainers.content: a6ca6539d620f428b420a76e987eabbccff7adbe8fa8af32cce15da2706d1a9d
       placement:
         constraints:
           - "node.labels.media == true"

@@ -9,6 +9,7 @@ services:
       default:
         aliases:
           - w
+          - a
     restart: always
     volumes:
       - type: bind
@@ -16,13 +17,17 @@ services:
         target: /srv
         bind:
           propagation: rslave
+      - type: tmpfs
+        target: /dev/shm
+        tmpfs:
+          size: 67108864
     deploy:
       restart_policy:
         delay: "0s"
       update_config:
         failure_action: rollback
       labels:
-        org.personalcontainers.content: "1ff22b237c1c4bb1be3184dcfc11f6702e0a75d55511797ce0401394ef6f69b6"
+        org.personalcontainers.content: e447597284719c468ce82a4b1d68336a3639a8a82a50146d81feff0fa1e570a6
   db:
     image: postgres
     restart: always

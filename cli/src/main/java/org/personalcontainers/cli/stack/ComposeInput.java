@@ -9,9 +9,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.spec.StackName;
 
@@ -178,24 +181,57 @@ public record ComposeInput(
   private CliException localFilesUnavailable(ComposeRelativePath path) {
     return CliException.invalidInput(
         label
-            + " references ./"
-            + path
+            + " references "
+            + path.display()
             + ", but a downloaded or built-in compose file cannot use local files\n"
             + "Save both files in one directory and deploy the compose file from there.");
   }
 
-  /** Reads a file relative to the compose file, up to the size limit. */
-  byte[] readRelative(ComposeRelativePath path) {
-    Path file = directory.orElseThrow(() -> localFilesUnavailable(path)).resolve(path.value());
+  /** Returns the file name and, if it can be found, the line that mentions the path. */
+  private String locate(ComposeRelativePath path) {
+    List<String> lines = text().lines().map(line -> line.replaceFirst("(^| )#.*", "")).toList();
+    Pattern mention =
+        Pattern.compile("(?<![\\w.-])" + Pattern.quote(path.value()) + "(?![\\w.:/-])");
+    return IntStream.range(0, lines.size())
+        .filter(index -> mention.matcher(lines.get(index)).find())
+        .mapToObj(index -> label + ":" + (index + 1))
+        .findFirst()
+        .orElse(label);
+  }
+
+  /** A file from a pipe may be a download, so it must not read files such as ~/.ssh/id_rsa. */
+  private Path resolve(ComposeRelativePath path) {
+    Path parent = directory.orElseThrow(() -> localFilesUnavailable(path));
+    if (path.isOutside() && defaultName.isEmpty()) {
+      throw CliException.invalidInput(
+          locate(path)
+              + " references "
+              + path.display()
+              + ", which is outside the current directory\n"
+              + "Save the compose file and deploy it by its path.");
+    }
+    return path.value().startsWith("~/")
+        ? Path.of(System.getProperty("user.home"), path.value().substring(2))
+        : parent.resolve(path.value());
+  }
+
+  /** Reads a file that the compose file references, up to the size limit. */
+  byte[] read(RequiredFile required) {
+    ComposeRelativePath path = required.path();
+    Path file = resolve(path);
     try (InputStream stream = Files.newInputStream(file)) {
       byte[] content = readBounded(file.toString(), stream);
       return content;
     } catch (NoSuchFileException e) {
+      if (required.use() == RequiredFile.Use.OPTIONAL_ENVIRONMENT) {
+        return new byte[0];
+      }
       throw CliException.invalidInput(
-          label
-              + " references ./"
-              + path
-              + ", which does not exist\nPaths are relative to the directory of "
+          locate(path)
+              + " references "
+              + path.display()
+              + ", which does not exist\n"
+              + "Create it, or correct the path. Relative paths start at the directory of "
               + label);
     } catch (IOException e) {
       throw CliException.invalidInput("cannot read " + file + ": " + e.getMessage());

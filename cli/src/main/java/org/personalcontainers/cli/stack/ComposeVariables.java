@@ -3,8 +3,10 @@ package org.personalcontainers.cli.stack;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -18,10 +20,15 @@ final class ComposeVariables {
 
   private ComposeVariables() {}
 
-  /** Later options override earlier ones, and all options override the .env file. */
-  static VariableValues resolve(ParseResult args, ComposeInput compose) {
+  /**
+   * Later options override earlier ones, and all options override the .env file. Of the shell's
+   * variables, only COMPOSE_PROFILES is read.
+   */
+  static VariableValues resolve(ParseResult args, ComposeInput compose, CliConsole console) {
     List<VariableValues> layers = new ArrayList<>();
+    layers.add(profiles(String.join(",", args.matchedOptionValue(VariableOptions.PROFILE, NONE))));
     layers.add(parseAssignments(args.matchedOptionValue(VariableOptions.SET, NONE)));
+    layers.add(profiles(console.environment().variable(VariableName.PROFILES.value()).orElse("")));
     for (String file : List.of(args.matchedOptionValue(VariableOptions.FILE, NONE)).reversed()) {
       layers.add(EnvFileLoader.read(file, merge(layers)));
     }
@@ -31,6 +38,12 @@ final class ComposeVariables {
         .filter(Files::exists)
         .ifPresent(envFile -> layers.add(EnvFileLoader.read(envFile.toString(), merge(layers))));
     return merge(layers);
+  }
+
+  private static VariableValues profiles(String names) {
+    return names.isEmpty()
+        ? VariableValues.NONE
+        : VariableValues.plain(Map.of(VariableName.PROFILES.value(), names));
   }
 
   private static VariableValues merge(List<VariableValues> layers) {

@@ -1,20 +1,39 @@
 package org.personalcontainers.cli.stack;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.personalcontainers.cli.client.ApiClient;
+import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliMessageFormatter;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.MessageOutput;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.StackSource;
+import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.RenderResult;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.ExternalReferences;
+import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl stack check}. */
 final class StackCheckCommand implements CliCommand {
+  private static final String OFFLINE = "--offline";
+
   @Override
   public String name() {
     return "check";
@@ -32,12 +51,21 @@ final class StackCheckCommand implements CliCommand {
             this,
             "pcctl stack check FILE|DIRECTORY|STACK|URL|- [OPTIONS]",
             List.of(
-                "Lists errors and unsupported keys without contacting a cluster. Exits with 0 if"
-                    + " the file is valid."),
+                "Reports the same errors and warnings as pcctl stack deploy, and changes nothing."
+                    + " Exits with 0 if the file is valid.",
+                "Without a cluster, it cannot check external networks and secrets, conflicts with"
+                    + " other stacks, or your role."),
             List.of(
                 "pcctl stack check blog.yml", "pcctl stack check . --set DOMAIN=blog.example.org"));
     return VariableOptions.addTo(spec)
+        .addOption(
+            CliOptions.value(
+                "NAME",
+                "Stack name (default: the file or directory name)",
+                StackDeployCommand.NAME))
+        .addOption(CliOptions.flag("Do not contact a cluster", OFFLINE))
         .addOption(OutputFormat.option())
+        .addOption(EndpointResolver.option())
         .addPositional(
             CliOptions.positional(
                 0,
@@ -50,15 +78,76 @@ final class StackCheckCommand implements CliCommand {
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
     ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, ""), console.in());
-    ValidatedStack stack = ValidatedStack.of(compose, ComposeVariables.resolve(args, compose));
-    String message = describe(stack, stack.toRequest(console));
-    stack.notices().stream().map(CliMessageFormatter::describe).forEach(console::warn);
+    StackName name =
+        compose.name(
+            Optional.<String>ofNullable(args.matchedOptionValue(StackDeployCommand.NAME, null))
+                .or(compose::defaultName)
+                .or(() -> Optional.of("stdin")));
+    VariableValues values = ComposeVariables.resolve(args, compose, console);
+    Optional<String> onCluster =
+        CliOptions.isSet(args, OFFLINE)
+            ? Optional.empty()
+            : checkOnCluster(name, compose, values, args, console);
+    String message = onCluster.orElseGet(() -> checkOffline(name, compose, values, console));
     MessageOutput.of("file", compose.label(), message).print(console.out(), format);
     return ExitCode.SUCCESS;
   }
 
-  private static String describe(ValidatedStack stack, DeployStackRequest request) {
-    int fileCount = request.files().size();
+  /** Sends the dry run of a deployment. Returns empty if no cluster is available to this user. */
+  private static Optional<String> checkOnCluster(
+      StackName name,
+      ComposeInput compose,
+      VariableValues values,
+      ParseResult args,
+      CliConsole console) {
+    boolean connected = false;
+    try (ApiClient client = new EndpointResolver(console).findManager(args).orElse(null)) {
+      if (client == null) {
+        return Optional.empty();
+      }
+      StackSource source = StackChangeFlow.fetchSource(client, name);
+      connected = true;
+      ValidatedStack stack = ValidatedStack.of(compose, values, source.settings());
+      DeployStackRequest request = stack.toRequest(console);
+      client
+          .send(ApiEndpoints.DEPLOY_STACK.call(request).with(ApiParameters.STACK, name).dryRun())
+          .notices()
+          .forEach(notice -> console.warn(CliMessageFormatter.splitRemedy(notice)));
+      return Optional.of(describe(stack));
+    } catch (CliException e) {
+      if (connected || e.code() == ExitCode.INVALID_INPUT) {
+        throw e;
+      }
+      console.warn(
+          "checking without the cluster: "
+              + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+      return Optional.empty();
+    }
+  }
+
+  private static String checkOffline(
+      StackName name, ComposeInput compose, VariableValues values, CliConsole console) {
+    ValidatedStack stack =
+        ValidatedStack.of(compose, values, VariableValues.builtIn(name).byName());
+    Map<ComposeRelativePath, byte[]> files = new TreeMap<>();
+    stack
+        .toRequest(console)
+        .files()
+        .forEach((path, text) -> files.put(path, GzipCodec.decode(text)));
+    if (ComposeYaml.render(stack.file(), name, files)
+        instanceof RenderResult.Invalid(var problems)) {
+      throw CliException.invalidFile(problems.getFirst().file(), problems);
+    }
+    stack.notices().stream().map(CliMessageFormatter::describe).forEach(console::warn);
+    String externals =
+        ExternalReferences.of(stack.file()).stream()
+            .map(reference -> reference.resource().toString())
+            .collect(Collectors.joining(", "));
+    return describe(stack) + (externals.isEmpty() ? "" : "; the cluster must have " + externals);
+  }
+
+  private static String describe(ValidatedStack stack) {
+    int fileCount = stack.file().requiredFiles().size();
     return "%s is valid: %s%s"
         .formatted(
             stack.compose().label(),

@@ -63,6 +63,6 @@ final class StackDeployCommand implements CliCommand {
     ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, ""), console.in());
     StackName name = compose.name(Optional.ofNullable(args.matchedOptionValue(NAME, null)));
     return StackChangeFlow.deploy(
-        name, compose, ComposeVariables.resolve(args, compose), args, console);
+        name, compose, ComposeVariables.resolve(args, compose, console), args, console);
   }
 }

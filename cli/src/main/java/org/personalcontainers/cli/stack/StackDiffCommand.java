@@ -58,6 +58,6 @@ final class StackDiffCommand implements CliCommand {
     StackName name =
         compose.name(Optional.ofNullable(args.matchedOptionValue(StackDeployCommand.NAME, null)));
     return StackChangeFlow.diff(
-        name, compose, ComposeVariables.resolve(args, compose), args, console);
+        name, compose, ComposeVariables.resolve(args, compose, console), args, console);
   }
 }

@@ -50,7 +50,7 @@ record ValidatedStack(
   DeployStackRequest toRequest(CliConsole console) {
     SortedMap<ComposeRelativePath, String> files = new TreeMap<>();
     for (RequiredFile required : file.requiredFiles()) {
-      files.put(required.path(), GzipCodec.encode(compose.readRelative(required.path())));
+      files.put(required.path(), GzipCodec.encode(compose.read(required)));
     }
     SortedMap<BindSourcePath, DeployStackRequest.BindSource> binds =
         new LocalBindSources(compose, console).describe(file);

@@ -10,6 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class VariableOptions {
   static final String FILE = "--env-file";
   static final String SET = "--set";
+  static final String PROFILE = "--profile";
 
   private VariableOptions() {}
 
@@ -17,6 +18,9 @@ final class VariableOptions {
     return spec.addOption(
             CliOptions.repeatable("NAME=VALUE", "Set a variable; overrides env files", SET))
         .addOption(
-            CliOptions.repeatable("FILE", "Read variables from a file; overrides .env", FILE));
+            CliOptions.repeatable("FILE", "Read variables from a file; overrides .env", FILE))
+        .addOption(
+            CliOptions.repeatable(
+                "NAME", "Enable the services of a profile (default: COMPOSE_PROFILES)", PROFILE));
   }
 }

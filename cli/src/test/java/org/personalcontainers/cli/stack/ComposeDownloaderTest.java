@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.spec.StackName;
 
 /** Tests downloading compose files from a real HTTPS server. */
@@ -79,7 +80,11 @@ class ComposeDownloaderTest {
     String error =
         String.valueOf(
             assertThrows(
-                    CliException.class, () -> file.readRelative(new ComposeRelativePath("pom.xml")))
+                    CliException.class,
+                    () ->
+                        file.read(
+                            new RequiredFile(
+                                new ComposeRelativePath("pom.xml"), RequiredFile.Use.CONFIG)))
                 .getMessage());
     assertTrue(
         error.contains(

@@ -100,8 +100,7 @@ public record ComposeFile(
   }
 
   private static Stream<RequiredFile> envFiles(ComposeService service) {
-    return service.resources().envFiles().stream()
-        .map(path -> new RequiredFile(path, Use.ENVIRONMENT));
+    return service.resources().envFiles().stream();
   }
 
   /** Returns the sources of the bind mounts that are on the user's machine. */

@@ -5,9 +5,14 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.personalcontainers.core.spec.InvalidValueException;
 
-/** A path inside the directory of the compose file. Only such files can be uploaded with it. */
+/**
+ * The path of a file that is uploaded with a compose file: relative to its directory, absolute, or
+ * below {@code ~}. Only the client opens it; the manager uses it as a key.
+ */
 public record ComposeRelativePath(String value) implements Comparable<ComposeRelativePath> {
   private static final int MAX_LENGTH = 1_000;
 
@@ -18,17 +23,12 @@ public record ComposeRelativePath(String value) implements Comparable<ComposeRel
     }
   }
 
-  /** Normalizes a path. Throws if it points outside the directory. */
   public static ComposeRelativePath of(String path) {
     if (path.length() > MAX_LENGTH) {
       throw new InvalidValueException(
           "path " + quoted(path) + " is too long", "use at most " + MAX_LENGTH + " characters");
     }
-    if (path.startsWith("/") || path.startsWith("~")) {
-      throw new InvalidValueException(
-          quoted(path) + " is a path on this machine and is not available on the nodes",
-          "copy it to the directory of the compose file and use ./" + fileName(path));
-    }
+
     if (path.chars().anyMatch(c -> c < ' ' || c == 127)) {
       throw new InvalidValueException(
           "path " + quoted(path) + " contains a control character", "rename the file");
@@ -39,21 +39,26 @@ public record ComposeRelativePath(String value) implements Comparable<ComposeRel
   private static String normalize(String path) {
     Deque<String> segments = new ArrayDeque<>();
     for (String segment : List.of(path.split("/", -1))) {
-      if (segment.equals("..") && segments.pollLast() == null) {
-        throw new InvalidValueException(
-            quoted(path) + " is outside the directory of the compose file",
-            "copy it to the directory of the compose file and use ./" + fileName(path));
-      }
-      if (!List.of("", ".", "..").contains(segment)) {
+      if (segment.equals("..")
+          && !segments.isEmpty()
+          && !Set.of("..", "~").contains(segments.getLast())) {
+        segments.removeLast();
+      } else if (!segment.isEmpty() && !segment.equals(".")) {
         segments.addLast(segment);
       }
     }
-    return segments.isEmpty() ? "." : String.join("/", segments);
+    String joined = (path.startsWith("/") ? "/" : "") + String.join("/", segments);
+    return joined.isEmpty() ? "." : joined;
   }
 
-  private static String fileName(String path) {
-    String last = path.replaceAll("/+$", "").replaceAll(".*/", "");
-    return last.isEmpty() || last.startsWith("~") || last.equals("..") ? "NAME" : last;
+  /** Returns whether the file is outside the directory of the compose file. */
+  public boolean isOutside() {
+    return Stream.of("/", "../", "~/").anyMatch((value + "/")::startsWith);
+  }
+
+  /** Returns the path as a user would write it. */
+  public String display() {
+    return isOutside() ? value : "./" + value;
   }
 
   @Override

@@ -10,7 +10,7 @@ public record ComposeService(
     ServiceName name, String image, Resources resources, References references, Metadata metadata) {
   /** The ports, mounts and env files of the service. */
   public record Resources(
-      List<ServicePort> ports, List<ServiceMount> mounts, List<ComposeRelativePath> envFiles) {
+      List<ServicePort> ports, List<ServiceMount> mounts, List<RequiredFile> envFiles) {
     public Resources {
       ports = List.copyOf(ports);
       mounts = List.copyOf(mounts);

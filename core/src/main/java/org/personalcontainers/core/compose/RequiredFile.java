@@ -5,6 +5,8 @@ public record RequiredFile(ComposeRelativePath path, Use use) {
   public enum Use {
     CONFIG,
     SECRET,
+    /** An env file with {@code required: false}. The client sends it empty if it is missing. */
+    OPTIONAL_ENVIRONMENT,
     ENVIRONMENT
   }
 }

@@ -14,6 +14,9 @@ public record VariableName(String value) implements Comparable<VariableName> {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
   private static final Pattern SECRET = Pattern.compile(SECRET_WORDS, Pattern.CASE_INSENSITIVE);
 
+  /** The comma-separated profiles to enable. */
+  public static final VariableName PROFILES = new VariableName("COMPOSE_PROFILES");
+
   public VariableName {
     if (value.length() > MAX_LENGTH) {
       throw new InvalidValueException(

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StackName;
 
 /** The values of variables, by name. */
 public record VariableValues(SortedMap<VariableName, VariableValue> byName) {
@@ -30,6 +31,15 @@ public record VariableValues(SortedMap<VariableName, VariableValue> byName) {
     texts.forEach(
         (name, text) -> values.put(new VariableName(name), new VariableValue.Plain(text)));
     return new VariableValues(values);
+  }
+
+  /**
+   * Defines {@code PCCTL_STACK}, which lets a file name resources after its stack and so be
+   * deployed twice. Docker Compose's own variable for this stays unset: files use it in volume
+   * names, so setting it would restart an existing stack with new, empty volumes.
+   */
+  public static VariableValues builtIn(StackName name) {
+    return plain(Map.of("PCCTL_STACK", name.value()));
   }
 
   public Optional<VariableValue> find(VariableName name) {

@@ -2,6 +2,7 @@ package org.personalcontainers.core.compose;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,15 +22,24 @@ class ComposeRelativePathTest {
     "./,.",
     "a/..,.",
     "..a,..a",
-    ".a,.a"
+    ".a,.a",
+    "a/../../b,../b",
+    "/etc//a,/etc/a",
+    "~/a,~/a"
   })
   void normalizesPath(String path, String normalized) {
     assertEquals(normalized, ComposeRelativePath.of(path).value());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"..", "../a", "a/../../b", "/", "/a", "~", "~/a", "a\nb", "a\0"})
-  void rejectsPathOutsideComposeDirectory(String path) {
+  @ValueSource(strings = {"..", "../a", "a/../../b", "/", "/a", "~", "~/a", "a/../.."})
+  void detectsPathOutsideComposeDirectory(String path) {
+    assertTrue(ComposeRelativePath.of(path).isOutside());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a\nb", "a\0"})
+  void rejectsControlCharacters(String path) {
     assertThrows(InvalidValueException.class, () -> ComposeRelativePath.of(path));
   }
 

@@ -62,6 +62,31 @@ class InvalidStacksOnNodesTest {
   }
 
   @Test
+  void rejectsMissingExternalResourcesUntilTheyExist() {
+    String file =
+        """
+        services: {web: {image: nginx, networks: [away], secrets: [pw], configs: [site]}}
+        networks: {away: {external: true}}
+        secrets: {pw: {external: true}}
+        configs: {site: {external: true}}
+        """;
+    for (String options : new String[] {"", "--dry-run"}) {
+      assertRejected(
+          deploy(file, options),
+          "wrong.yml:2:12: networks.away: external network \"away\" does not exist",
+          "pcctl secret set pw",
+          "docker config create site");
+    }
+    assertRejected(RetryingCli.run(pi1, "pcctl", "stack", "check", "/tmp/wrong.yml"), "away");
+
+    pi1.shell(
+        "docker network create -d overlay away && echo x | docker secret create pw -"
+            + " && echo x | docker config create site -");
+    CommandResult accepted = deploy(file, "--dry-run");
+    assertTrue(accepted.ok() && !accepted.err().contains("external"), accepted.toString());
+  }
+
+  @Test
   void rejectsPathsAndCommandsAsStackNames() {
     for (String name : new String[] {"../../etc", "a;reboot", "$(reboot)", "-x", "a b"}) {
       assertRejected(deploy("services: {web: {image: nginx}}\n", "'--name=" + name + "'"), "name");
@@ -92,11 +117,7 @@ class InvalidStacksOnNodesTest {
                 "wrong-2",
                 service.formatted("command: [sleep], volumes: ['/nowhere:/d']"),
                 "bind source path does not exist: /nowhere"),
-            assertFailsAsync("wrong-3", service.formatted(crash), "exited with code 3"),
-            assertFailsAsync(
-                "wrong-4",
-                service.formatted("networks: [away]") + "networks: {away: {external: true}}\n",
-                "could not be found"))
+            assertFailsAsync("wrong-3", service.formatted(crash), "exited with code 3"))
         .join();
   }
 

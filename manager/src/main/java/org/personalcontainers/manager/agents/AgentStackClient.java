@@ -2,10 +2,12 @@ package org.personalcontainers.manager.agents;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.personalcontainers.core.api.AgentUploadRequest;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -23,6 +25,8 @@ public record AgentStackClient(AgentConnector connector) {
   private static final int MAX_ERROR_LENGTH = 300;
   private static final JsonCodec<StackLogs> LOGS = JsonCodec.large(StackLogs.class);
   private static final JsonCodec<StackTasks> TASKS = JsonCodec.large(StackTasks.class);
+  private static final JsonCodec<ExternalResource.Names> NAMES =
+      JsonCodec.large(ExternalResource.Names.class);
 
   public StackLogs logs(NodeSpec node, RequestTarget target) throws IOException {
     return get(node, target, LOGS);
@@ -43,6 +47,10 @@ public record AgentStackClient(AgentConnector connector) {
     byte[] body = JsonCodec.of(AgentUploadRequest.class).write(request);
     return call(
         node, "POST", RequestTarget.of("/v1/uploads"), body, JsonCodec.of(UploadResult.class));
+  }
+
+  public List<String> resourceNames(NodeSpec node, ExternalResource.Kind kind) throws IOException {
+    return get(node, RequestTarget.of("/v1/resources").with("kind", kind.noun()), NAMES).names();
   }
 
   private <T> T get(NodeSpec node, RequestTarget target, JsonCodec<T> codec) throws IOException {

@@ -19,6 +19,7 @@ import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.stack.BindSourceUploads;
+import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.UsageMonitor;
 import org.personalcontainers.transport.http.BoundedHttpClient;
@@ -40,6 +41,7 @@ public final class ApiWiring {
       Function<NodeSpec, BoundedHttpClient> agents,
       RegistryGateway registries,
       BindSourceUploads.Sink uploads,
+      ExternalResourceCheck.Source resources,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -56,6 +58,7 @@ public final class ApiWiring {
         agents,
         registries,
         uploads,
+        resources,
         eventLog,
         usage,
         tracer,

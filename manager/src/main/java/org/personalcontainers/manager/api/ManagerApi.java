@@ -25,6 +25,7 @@ import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.registry.RegistryLogins;
 import org.personalcontainers.manager.stack.BindSourceUploads;
+import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -63,6 +64,7 @@ public final class ManagerApi implements RequestHandler {
       Function<NodeSpec, BoundedHttpClient> agents,
       RegistryGateway registries,
       BindSourceUploads.Sink uploads,
+      ExternalResourceCheck.Source resources,
       EventLog eventLog,
       UsageMonitor usage,
       ReconcileTracer tracer,
@@ -90,7 +92,11 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new SpecEndpoints(context).all());
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
     routes.addAll(
-        new StackEndpoints(context, new BindSourceUploads(context, dependencies.uploads())).all());
+        new StackEndpoints(
+                context,
+                new BindSourceUploads(context, dependencies.uploads()),
+                dependencies.resources())
+            .all());
     routes.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
     StackTaskLookup tasks = new StackTaskLookup(context, dependencies.tasks());
     routes.add(

@@ -31,7 +31,7 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.stack.BindSourceUploads;
-import org.personalcontainers.manager.stack.DeployRequestParser;
+import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.ServiceOverrider;
 import org.personalcontainers.manager.stack.StackHistoryView;
 import org.personalcontainers.manager.stack.StackRepository;
@@ -41,7 +41,8 @@ import org.personalcontainers.manager.stack.StackUpdater;
 import org.personalcontainers.manager.stack.StackView;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
-record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
+record StackEndpoints(
+    ApiContext context, BindSourceUploads uploads, ExternalResourceCheck.Source resources) {
   private static final Set<PlanResponse.Kind> TRANSIENT_KINDS =
       EnumSet.of(PlanResponse.Kind.NODE, PlanResponse.Kind.DEPENDENCY, PlanResponse.Kind.SAFETY);
 
@@ -130,9 +131,7 @@ record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
             .flatMap(content -> StackRepository.of(context).find(name, content));
     VariableValues settings =
         VariableValues.merge(
-            updater.specSettings().values(),
-            masked(revision),
-            DeployRequestParser.builtInVariables(name));
+            updater.specSettings().values(), masked(revision), VariableValues.builtIn(name));
     return new StackSource(
         revision.map(StackRevision::file).orElse(""),
         revision.map(StackRevision::text).orElse(""),
@@ -162,7 +161,8 @@ record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
       throws InterruptedException {
     StackName name = apiRequest.path(ApiParameters.STACK);
     StackUpdater updater = new StackUpdater(context, name);
-    DeployStackResult change = uploads.checkExisting(updater.deploy(request, apiRequest));
+    DeployStackResult change =
+        uploads.checkExisting(updater.deploy(request, apiRequest, resources));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     return change;
   }

@@ -124,6 +124,7 @@ public final class Manager implements AutoCloseable {
                 connector(self, paths)::connect,
                 registries,
                 stacks::upload,
+                stacks::resourceNames,
                 eventLog,
                 usage,
                 tracer,

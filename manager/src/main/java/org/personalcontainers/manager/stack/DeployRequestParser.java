@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -16,7 +15,6 @@ import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeRelativePath;
-import org.personalcontainers.core.compose.ConfigOrSecret;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.SpecStackSettings;
@@ -25,8 +23,8 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.manager.cluster.ApiException;
@@ -63,6 +61,7 @@ public record DeployRequestParser(
       StackRevision revision,
       List<String> warnings,
       SortedSet<CertificateDomain> hostNames,
+      List<ExternalReferences.Reference> externals,
       List<BindMapping> mounts,
       Map<DocumentName, String> files) {}
 
@@ -76,7 +75,7 @@ public record DeployRequestParser(
             specSettings.values(),
             settingValues,
             new VariableValues(request.values()),
-            builtInVariables(name));
+            VariableValues.builtIn(name));
     return switch (ComposeYaml.parse(request.file(), request.text(), values)) {
       case ComposeParseResult.Invalid(List<FileProblem> problems) ->
           throw ApiException.invalidStack(problems);
@@ -90,22 +89,14 @@ public record DeployRequestParser(
                 attribution,
                 binds,
                 largeFiles),
-            Stream.concat(warnings(request, file, warnings).stream(), placed.warnings().stream())
+            Stream.concat(warnings(request, warnings).stream(), placed.warnings().stream())
                 .toList(),
             TraefikHostNames.of(file),
+            ExternalReferences.of(file),
             binds.mappings(),
             largeFiles);
       }
     };
-  }
-
-  /**
-   * Defines {@code PCCTL_STACK}, which lets a file name resources after its stack and so be
-   * deployed twice. Docker Compose's own variable for this stays unset: files use it in volume
-   * names, so setting it would restart an existing stack with new, empty volumes.
-   */
-  public static VariableValues builtInVariables(StackName name) {
-    return VariableValues.plain(Map.of("PCCTL_STACK", name.value()));
   }
 
   /**
@@ -132,7 +123,11 @@ public record DeployRequestParser(
   private static VariableValues valuesToStore(
       DeployStackRequest request, VariableValues settingValues) {
     SortedMap<VariableName, VariableValue> used = new TreeMap<>(request.values());
-    used.keySet().removeIf(variable -> !request.text().contains(variable.value()));
+    used.keySet()
+        .removeIf(
+            variable ->
+                !request.text().contains(variable.value())
+                    && !variable.equals(VariableName.PROFILES));
     return VariableValues.merge(settingValues, new VariableValues(used));
   }
 
@@ -140,12 +135,7 @@ public record DeployRequestParser(
     return setting.isSecret() ? new VariableValue.Secret(value.reveal()) : value;
   }
 
-  /**
-   * Also warns about unknown external secrets, which would otherwise be noticed only when the
-   * deployment fails.
-   */
-  private List<String> warnings(
-      DeployStackRequest request, ComposeFile file, List<FileProblem> parseWarnings) {
+  private List<String> warnings(DeployStackRequest request, List<FileProblem> parseWarnings) {
     List<String> warnings =
         new ArrayList<>(parseWarnings.stream().map(FileProblem::toString).toList());
     specSettings.values().byName().keySet().stream()
@@ -157,19 +147,6 @@ public record DeployRequestParser(
                     + " for stack "
                     + name
                     + ", but the stack does not use it")
-        .forEach(warnings::add);
-    Set<SecretName> stored = repository.secrets();
-    file.secrets().values().stream()
-        .filter(object -> object.source() instanceof ConfigOrSecret.External)
-        .map(object -> new SecretName(object.name().orElse(object.key()).value()))
-        .filter(secret -> !stored.contains(secret))
-        .map(
-            secret ->
-                "secret \""
-                    + secret
-                    + "\" is not stored in the cluster, so it must already exist in the swarm; to"
-                    + " store it, run: pcctl secret set "
-                    + secret)
         .forEach(warnings::add);
     return warnings;
   }

@@ -37,7 +37,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     this(context, name, new StackStateLookup(context, name));
   }
 
-  public DeployStackResult deploy(DeployStackRequest request, RequestContext apiRequest)
+  public DeployStackResult deploy(
+      DeployStackRequest request, RequestContext apiRequest, ExternalResourceCheck.Source resources)
       throws InterruptedException {
     context.lastPass();
     StackAuthorizer.of(context, apiRequest).checkChange(name);
@@ -45,6 +46,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         parser().parse(request, context.state().spec(), context.attribution(apiRequest));
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = new ArrayList<>(parsed.warnings());
+    warnings.addAll(
+        new ExternalResourceCheck(context, resources).validate(request.file(), parsed.externals()));
     warnings.addAll(missingEmailWarnings(parsed.hostNames()));
     warnings.addAll(missingIngressWarnings(parsed.hostNames()));
     warnings.addAll(networkWarnings(parsed.revision()));

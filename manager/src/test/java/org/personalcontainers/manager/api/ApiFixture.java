@@ -28,6 +28,7 @@ import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.stack.BindSourceUploads;
+import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.FakeUsageSource;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -56,6 +57,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
       (_, request) -> new UploadResult(request.path(), UploadResult.UploadState.PENDING);
   private volatile StackTaskLookup.Source tasks = (_, _) -> new StackTasks(List.of());
   private volatile DockerVolumeSource volumes = (_, _) -> new DockerVolumes(List.of());
+  private volatile ExternalResourceCheck.Source resources = (_, _) -> List.of();
   private volatile StackLogSource logs =
       (node, target) -> {
         throw new IOException("no log source configured");
@@ -113,6 +115,10 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     uploads = sink;
   }
 
+  public void setResourceSource(ExternalResourceCheck.Source source) {
+    resources = source;
+  }
+
   public void setTaskSource(StackTaskLookup.Source source) {
     tasks = source;
   }
@@ -166,6 +172,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             _ -> BoundedHttpClient.unix(agentSocket),
             (node, request) -> registries.send(node, request),
             (node, request) -> uploads.send(node, request),
+            (node, kind) -> resources.names(node, kind),
             eventLog,
             usage,
             tracer,

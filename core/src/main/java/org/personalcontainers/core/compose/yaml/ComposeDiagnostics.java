@@ -1,11 +1,17 @@
 package org.personalcontainers.core.compose.yaml;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SourcePosition;
@@ -18,6 +24,7 @@ final class ComposeDiagnostics {
   private final ParseContext problems;
   private final ParseContext notices;
   private final Set<SourcePosition> secrets = new TreeSet<>();
+  private final Set<KeyPath> ignoredPaths = new HashSet<>();
   private final Set<KeyPath> invalidPaths = new HashSet<>();
 
   ComposeDiagnostics(ParseContext problems, ParseContext notices) {
@@ -45,6 +52,45 @@ final class ComposeDiagnostics {
     problems.add(path, tree.position(), message, remedy);
   }
 
+  void warn(ComposeNode node, String message, String remedy) {
+    notices.add(node.path(), node.tree().position(), message, remedy);
+  }
+
+  /** Warns at the position of the key, if the mapping has it. */
+  void warnAtKey(ComposeNode node, String key, String message, String remedy) {
+    if (node.tree() instanceof YamlNode.Mapping mapping) {
+      mapping
+          .entry(key)
+          .ifPresent(entry -> notices.add(node.path().key(key), entry.position(), message, remedy));
+    }
+  }
+
+  /**
+   * Returns the warnings. One that applies in several places is reported once, with their lines.
+   */
+  List<FileProblem> warnings() {
+    Map<String, List<FileProblem>> groups = new LinkedHashMap<>();
+    for (FileProblem notice : notices.problems()) {
+      String text = notice.message() + notice.remedy();
+      groups.computeIfAbsent(text, _ -> new ArrayList<>()).add(notice);
+    }
+    return groups.values().stream().map(ComposeDiagnostics::combine).toList();
+  }
+
+  private static FileProblem combine(List<FileProblem> group) {
+    FileProblem first = group.getFirst();
+    String lines =
+        group.stream()
+            .map(FileProblem::line)
+            .distinct()
+            .skip(1)
+            .map(String::valueOf)
+            .collect(Collectors.joining(", "));
+    String message = first.message() + (lines.isEmpty() ? "" : " (also in line " + lines + ")");
+    return new FileProblem(
+        first.file(), first.line(), first.column(), first.path(), message, first.remedy());
+  }
+
   /** Records that the value at this path was dropped and that an error was reported for it. */
   void markInvalid(KeyPath path) {
     invalidPaths.add(path);
@@ -55,6 +101,15 @@ final class ComposeDiagnostics {
    */
   boolean isInvalid(KeyPath path) {
     return invalidPaths.contains(path);
+  }
+
+  /** Records that the key at this path was dropped with a warning. */
+  void markIgnored(KeyPath path) {
+    ignoredPaths.add(path);
+  }
+
+  boolean isIgnored(KeyPath path) {
+    return ignoredPaths.contains(path);
   }
 
   /** Parses a scalar. Records an error and returns empty if it is invalid. */

@@ -7,6 +7,9 @@ import org.personalcontainers.core.spec.tree.YamlFileType;
 enum ComposeErrorHints implements YamlFileType {
   COMPOSE;
 
+  static final String MERGE_FILES =
+      "to merge the files, run: docker compose config --no-path-resolution > stack.yml";
+
   @Override
   public String fileName() {
     return "compose file";

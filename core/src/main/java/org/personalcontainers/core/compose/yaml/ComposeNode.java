@@ -16,6 +16,13 @@ record ComposeNode(KeyPath path, YamlNode tree) {
         : Optional.empty();
   }
 
+  /** Returns the values of the mapping under the key. */
+  List<ComposeNode> children(String key) {
+    return child(key).stream()
+        .flatMap(node -> node.entries().stream().flatMap(entry -> node.child(entry.key()).stream()))
+        .toList();
+  }
+
   /** Follows a path of keys. */
   Optional<ComposeNode> descendant(String... keys) {
     Optional<ComposeNode> node = Optional.of(this);

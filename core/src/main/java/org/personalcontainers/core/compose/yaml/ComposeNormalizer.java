@@ -136,10 +136,12 @@ final class ComposeNormalizer {
 
   private void report(KeyPath path, SourcePosition position, Rule rule) {
     switch (rule) {
-      case Ignored(var reason, var remedy) ->
-          diagnostics
-              .notices()
-              .add(path, position, path.last() + " has no effect: " + reason, remedy);
+      case Ignored(var reason, var remedy) -> {
+        diagnostics.markIgnored(path);
+        diagnostics
+            .notices()
+            .add(path, position, path.last() + " has no effect: " + reason, remedy);
+      }
       case Rejected(var message, var remedy) ->
           diagnostics.problems().add(path, position, message, remedy);
     }

@@ -6,13 +6,12 @@ import org.personalcontainers.core.compose.yaml.ValueSchema.AnyKeys;
 import org.personalcontainers.core.compose.yaml.ValueSchema.AnyOf;
 import org.personalcontainers.core.compose.yaml.ValueSchema.FixedKeys;
 import org.personalcontainers.core.compose.yaml.ValueSchema.ListOf;
-import org.personalcontainers.core.compose.yaml.ValueSchema.Rule;
 import org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType;
 
-/** The schema of a swarm compose file, format version 3.13. */
+/** The schema of a swarm compose file (version 3.13), and the keys that are translated to it. */
 final class ComposeSchema {
   private static final String UNSUPPORTED = "swarm does not support it";
-  private static final ValueSchema TEXTS = new ListOf(ScalarType.TEXT);
+  static final ValueSchema TEXTS = new ListOf(ScalarType.TEXT);
   private static final ValueSchema TEXT_OR_TEXTS = anyOf(ScalarType.TEXT, TEXTS);
   private static final ValueSchema TEXT_BY_NAME = new AnyKeys(ScalarType.LABEL);
   private static final ValueSchema LABELS = anyOf(TEXTS, TEXT_BY_NAME);
@@ -47,7 +46,8 @@ final class ComposeSchema {
         .and(ScalarType.OPTIONAL_FLAG, OnlyIfFilter.KEY)
         .and(ScalarType.COUNT, "oom_score_adj")
         .and(ScalarType.DURATION, "stop_grace_period")
-        .and(TEXT_OR_TEXTS, "command", "entrypoint", "env_file", "dns", "dns_search", "tmpfs")
+        .and(TEXT_OR_TEXTS, "command", "entrypoint", "dns", "dns_search", "tmpfs")
+        .and(anyOf(ScalarType.TEXT, new ListOf(anyOf(ScalarType.TEXT, envFile()))), "env_file")
         .and(TEXTS, "cap_add", "cap_drop")
         .and(LABELS, "labels", "extra_hosts", "sysctls")
         .and(
@@ -67,7 +67,26 @@ final class ComposeSchema {
         .and(
             MappingSchemaBuilder.of(ScalarType.TEXT, "config", "file", "registry").build(),
             "credential_spec")
+        .and(ScalarType.TEXT, "container_name")
+        .and(TEXTS, "links", "expose")
+        .and(anyOf(TEXTS, new AnyKeys(dependency())), "depends_on")
+        .and(ScalarType.SIZE, "mem_limit", "mem_reservation")
+        .and(ScalarType.BYTES, "shm_size")
+        .and(ScalarType.CPUS, "cpus")
+        .and(ScalarType.COUNT, "pids_limit", "scale")
         .build(UnsupportedKeys.forService());
+  }
+
+  private static ValueSchema envFile() {
+    return MappingSchemaBuilder.of(ScalarType.TEXT, "path")
+        .and(ScalarType.FLAG, "required")
+        .build(Map.of("format", UnsupportedKeys.ENV_FORMAT));
+  }
+
+  private static ValueSchema dependency() {
+    return MappingSchemaBuilder.of(ScalarType.TEXT, "condition")
+        .and(ScalarType.FLAG, "required", "restart")
+        .build();
   }
 
   private static ValueSchema limit() {
@@ -75,11 +94,10 @@ final class ComposeSchema {
   }
 
   private static ValueSchema port() {
-    Map<String, Rule> rules = UnsupportedKeys.ignoreAll(UNSUPPORTED, "name", "app_protocol");
-    rules.put("host_ip", UnsupportedKeys.HOST_ADDRESS);
+
     return MappingSchemaBuilder.of(ScalarType.COUNT, "target", "published")
-        .and(ScalarType.TEXT, "protocol", "mode")
-        .build(rules);
+        .and(ScalarType.TEXT, "protocol", "mode", "host_ip")
+        .build(UnsupportedKeys.ignoreAll(UNSUPPORTED, "name", "app_protocol"));
   }
 
   private static ValueSchema attachment() {
@@ -106,14 +124,14 @@ final class ComposeSchema {
         MappingSchemaBuilder.of(ScalarType.FLAG, "nocopy")
             .build(UnsupportedKeys.ignoreAll(UNSUPPORTED, "subpath", "labels"));
     ValueSchema tmpfs =
-        MappingSchemaBuilder.of(ScalarType.COUNT, "size")
+        MappingSchemaBuilder.of(ScalarType.BYTES, "size")
             .build(UnsupportedKeys.ignoreAll(UNSUPPORTED, "mode"));
     return MappingSchemaBuilder.of(ScalarType.TEXT, "type", "source", "target", "consistency")
         .and(ScalarType.FLAG, "read_only")
         .and(bind, "bind")
         .and(volume, "volume")
         .and(tmpfs, "tmpfs")
-        .build();
+        .build(UnsupportedKeys.ignoreAll(UNSUPPORTED, "image"));
   }
 
   private static ValueSchema grant() {
@@ -144,8 +162,7 @@ final class ComposeSchema {
         .and(placement(), "placement")
         .and(resources(), "resources")
         .and(restart, "restart_policy")
-        .and(update("pause", "continue", "rollback"), "update_config")
-        .and(update("pause", "continue"), "rollback_config")
+        .and(update(), "update_config", "rollback_config")
         .build();
   }
 
@@ -173,10 +190,10 @@ final class ComposeSchema {
     return MappingSchemaBuilder.of(limits, "limits").and(reservations, "reservations").build();
   }
 
-  private static ValueSchema update(String... failureActions) {
+  private static ValueSchema update() {
     return MappingSchemaBuilder.of(ScalarType.COUNT, "parallelism")
         .and(ScalarType.DURATION, "delay", "monitor")
-        .and(oneOf(failureActions), "failure_action")
+        .and(oneOf("pause", "continue", "rollback"), "failure_action")
         .and(oneOf("start-first", "stop-first"), "order")
         .and(ScalarType.RATIO, "max_failure_ratio")
         .build();
@@ -197,7 +214,7 @@ final class ComposeSchema {
         .and(
             MappingSchemaBuilder.of(ScalarType.TEXT, "driver")
                 .and(new ListOf(subnet), "config")
-                .build(),
+                .build(UnsupportedKeys.ignoreAll(UNSUPPORTED, "options")),
             "ipam")
         .and(EXTERNAL, "external")
         .and(ScalarType.FLAG, "internal", "attachable")

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
@@ -64,7 +65,7 @@ final class ComposeServiceParser {
         new ComposeService.Resources(
             parseAll(node.child("ports"), item -> port(node, item)),
             parseAll(node.child("volumes"), item -> mount(node, item)),
-            parseAll(node.child("env_file"), item -> value(item, ComposeRelativePath::of)));
+            parseAll(node.child("env_file"), this::envFile));
     persistence.checkMounts(node, resources.mounts());
     ComposeService.References referenced =
         new ComposeService.References(
@@ -82,6 +83,18 @@ final class ComposeServiceParser {
         service ->
             image.map(
                 found -> new ComposeService(service, found, resources, referenced, metadata)));
+  }
+
+  private Optional<RequiredFile> envFile(ComposeNode node) {
+    Optional<ComposeNode> path = node.scalar().isPresent() ? Optional.of(node) : node.child("path");
+    if (path.isEmpty()) {
+      diagnostics.reject(node.path(), node.tree(), "path is missing", "add path: ./FILE");
+    }
+    boolean optional = node.child("required").filter(flag -> flag.hasText("false")).isPresent();
+    RequiredFile.Use use =
+        optional ? RequiredFile.Use.OPTIONAL_ENVIRONMENT : RequiredFile.Use.ENVIRONMENT;
+    return path.flatMap(found -> value(found, ComposeRelativePath::of))
+        .map(found -> new RequiredFile(found, use));
   }
 
   private Optional<ServicePort> port(ComposeNode service, ComposeNode node) {
@@ -110,13 +123,20 @@ final class ComposeServiceParser {
     if (image.isEmpty()
         && !node.isTruncated()
         && !diagnostics.isInvalid(node.path().key("image"))) {
+      boolean hasBuild = diagnostics.isIgnored(node.path().key("build"));
       diagnostics
           .problems()
           .add(
               node.path(),
               entry.position(),
-              "image is missing",
-              "add an image, such as image: nginx:1.29");
+              hasBuild
+                  ? "image is missing: swarm does not build images, so the image must be built and"
+                      + " pushed to a registry"
+                  : "image is missing",
+              hasBuild
+                  ? "add image: REGISTRY/NAME:TAG next to build:, and run: docker compose build"
+                      + " --push"
+                  : "add an image, such as image: nginx:1.29");
     }
     return image.flatMap(child -> value(child, ComposeServiceParser::image));
   }

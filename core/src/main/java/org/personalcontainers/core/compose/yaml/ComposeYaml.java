@@ -57,20 +57,33 @@ public final class ComposeYaml {
       List<String> lines, ParseContext problems, ParseContext notices, VariableValues values) {
     ComposeDiagnostics diagnostics = new ComposeDiagnostics(problems, notices);
     YamlNode.Mapping tree = new YamlTreeReader(lines, problems).read();
-    VariableValues all = settings(lines, tree, values, diagnostics).applyTo(values);
+    StackSettingsParser settings = settings(lines, tree, values, diagnostics);
+    VariableValues all = settings.applyTo(values);
     Interpolator interpolator = new Interpolator(all::find, new DollarSignLocator(lines), problems);
+    interpolator.allowUnset(settings.settings(), notices);
+    ComposeNormalizer normalizer = new ComposeNormalizer(interpolator, diagnostics);
+    YamlNode.Mapping enabled =
+        new ProfileFilter(normalizer, diagnostics, all)
+            .apply(new ExtendsResolver(diagnostics, tree).resolve());
     Optional<YamlNode> normalized =
-        new ComposeNormalizer(interpolator, diagnostics)
-            .normalize(KeyPath.ROOT, ComposeSchema.DOCUMENT, tree);
+        normalizer.normalize(KeyPath.ROOT, ComposeSchema.DOCUMENT, enabled);
     YamlNode.Mapping document =
-        normalized.orElse(tree) instanceof YamlNode.Mapping mapping ? mapping : tree;
-    YamlNode.Mapping filtered =
-        new TmpfsConverter(diagnostics).convert(OnlyIfFilter.apply(document));
-    ComposeFile file = new ComposeDocumentParser(interpolator, diagnostics).parse(filtered, all);
+        normalized.orElse(enabled) instanceof YamlNode.Mapping mapping ? mapping : enabled;
+    ComposeFile file =
+        new ComposeDocumentParser(interpolator, diagnostics)
+            .parse(translate(OnlyIfFilter.apply(document), diagnostics), all);
     interpolator.reportMissing(all.byName().keySet());
     return problems.isEmpty()
-        ? new ComposeParseResult.Parsed(file, notices.problems())
+        ? new ComposeParseResult.Parsed(file, diagnostics.warnings())
         : new ComposeParseResult.Invalid(problems.problems());
+  }
+
+  /** Replaces the keys that only docker compose understands with their swarm equivalents. */
+  private static YamlNode.Mapping translate(
+      YamlNode.Mapping document, ComposeDiagnostics diagnostics) {
+    YamlNode.Mapping networked = new NetworkKeyTranslator(diagnostics, document).translate();
+    return new TmpfsConverter(diagnostics)
+        .convert(new ServiceKeyTranslator(diagnostics).translate(networked));
   }
 
   private static StackSettingsParser settings(

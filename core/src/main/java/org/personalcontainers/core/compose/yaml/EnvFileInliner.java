@@ -40,7 +40,7 @@ final class EnvFileInliner {
   YamlNode.Mapping inline(YamlNode.Mapping service, ComposeService parsed) {
     VariableValues[] layers =
         parsed.resources().envFiles().reversed().stream()
-            .map(this::values)
+            .map(file -> values(file.path()))
             .toArray(VariableValues[]::new);
     Map<String, String> variables = new LinkedHashMap<>();
     VariableValues.merge(layers)

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.yaml.InterpolationTemplate.Absence;
@@ -40,12 +42,21 @@ final class Interpolator {
 
   private static final int MAX_POSITIONS = 5;
 
+  /** These may be empty, because they protect another system and are usually optional. */
+  private static final Pattern MAIL_CREDENTIAL =
+      Pattern.compile("(SMTP|MAIL)\\w*", Pattern.CASE_INSENSITIVE);
+
+  /** A named volume that an optional prefix turns into a bind mount: ${VOLUME_PATH}data:/data. */
+  private static final Pattern VOLUME_PREFIX = Pattern.compile("\\$\\{\\w+}\\w[\\w.-]*:/[^$]*");
+
   private final Function<VariableName, Optional<VariableValue>> values;
   private final DollarSignLocator locator;
   private final ParseContext context;
   private final Map<VariableName, Missing> missing = new LinkedHashMap<>();
   private final Set<SourcePosition> invalidPositions = new TreeSet<>();
   private long characters;
+  private Optional<ParseContext> notices = Optional.empty();
+  private Set<VariableName> required = Set.of();
 
   Interpolator(
       Function<VariableName, Optional<VariableValue>> values,
@@ -54,6 +65,15 @@ final class Interpolator {
     this.values = values;
     this.locator = locator;
     this.context = context;
+  }
+
+  /**
+   * Makes an unset variable empty with a warning, as Docker does, where that can work and is safe.
+   * Declared settings remain required.
+   */
+  void allowUnset(List<StackSetting> settings, ParseContext warnings) {
+    required = settings.stream().map(StackSetting::name).collect(Collectors.toSet());
+    notices = Optional.of(warnings);
   }
 
   Optional<VariableValue> value(VariableName name) {
@@ -66,7 +86,7 @@ final class Interpolator {
       return Optional.of(new VariableValue.Plain(text));
     }
     try {
-      Expansion expansion = new Expansion(path, position);
+      Expansion expansion = new Expansion(path, position, allowsUnset(path, text));
       expansion.expand(InterpolationParser.parse(text));
       return expansion.result();
     } catch (InterpolationException e) {
@@ -75,6 +95,18 @@ final class Interpolator {
       }
       return Optional.empty();
     }
+  }
+
+  /** An empty password is unsafe, and so is ${DATA}/etc, which would mount the host's /etc. */
+  private static boolean allowsUnset(KeyPath path, String text) {
+    List<String> keys = path.segments();
+    return switch (keys.size() > 2 && keys.getFirst().equals("services") ? keys.get(2) : "") {
+      case "environment", "command", "entrypoint", "healthcheck" ->
+          !VariableName.looksSecret(
+              MAIL_CREDENTIAL.matcher(path.last() + " " + text).replaceAll(""));
+      case "volumes" -> VOLUME_PREFIX.matcher(text).matches();
+      default -> false;
+    };
   }
 
   /** Returns the value of a variable, or records the variable as missing. */
@@ -155,11 +187,13 @@ final class Interpolator {
   private final class Expansion {
     private final KeyPath path;
     private final SourcePosition position;
+    private final boolean allowsUnset;
     private final StringBuilder text = new StringBuilder();
     private boolean complete = true;
     private boolean secret;
 
-    Expansion(KeyPath path, SourcePosition position) {
+    Expansion(KeyPath path, SourcePosition position, boolean allowsUnset) {
+      this.allowsUnset = allowsUnset;
       this.path = path;
       this.position = position;
     }
@@ -202,7 +236,16 @@ final class Interpolator {
 
     private void expandRequired(
         boolean absent, Optional<VariableValue> value, InterpolationTemplate.Variable variable) {
-      if (absent) {
+      if (absent && canBeUnset(variable)) {
+        VariableName name = variable.name();
+        notices
+            .orElseThrow()
+            .add(
+                path,
+                locator.locate(position, variable.dollarIndex()),
+                name + " is not set, so it is empty",
+                "add " + name + "=... to .env, or " + alternativeHint(name));
+      } else if (absent) {
         recordMissing(variable, this, describeMissing(value, variable));
         complete = false;
       } else {
@@ -210,9 +253,16 @@ final class Interpolator {
       }
     }
 
+    private boolean canBeUnset(InterpolationTemplate.Variable variable) {
+      return allowsUnset
+          && notices.filter(warnings -> !warnings.isFull()).isPresent()
+          && variable.operator() == InterpolationTemplate.Operator.NONE
+          && !required.contains(variable.name());
+    }
+
     private String describeMissing(
         Optional<VariableValue> value, InterpolationTemplate.Variable variable) {
-      Expansion message = new Expansion(path, position);
+      Expansion message = new Expansion(path, position, false);
       message.expand(variable.operand());
       String reason = message.text.toString().strip();
       return variable.name()

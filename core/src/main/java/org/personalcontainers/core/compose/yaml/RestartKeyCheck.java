@@ -11,7 +11,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
  */
 final class RestartKeyCheck {
   private static final Pattern POLICIES =
-      Pattern.compile("always|unless-stopped|on-failure(:[0-9]{1,9})?");
+      Pattern.compile("|no|always|unless-stopped|on-failure(:[0-9]{1,9})?");
 
   private final ComposeDiagnostics diagnostics;
 
@@ -26,6 +26,12 @@ final class RestartKeyCheck {
         node -> {
           if (hasPolicy) {
             warnOverridden(node);
+          } else if (node.hasText("no")) {
+            diagnostics.warn(
+                node,
+                "the service is not restarted after a crash, a reboot or the failure of its node",
+                "remove restart to keep it running; for a one-off task, use deploy: {mode:"
+                    + " replicated-job}");
           } else {
             node.scalar()
                 .ifPresent(
@@ -45,14 +51,11 @@ final class RestartKeyCheck {
   }
 
   private static String parsePolicy(String text) {
-    if (text.equals("no")) {
-      throw new InvalidValueException(
-          "restart: no is not supported, because swarm would restart the container anyway",
-          "for a one-off task, use deploy: {mode: replicated-job}");
-    }
+
     if (!POLICIES.matcher(text).matches()) {
       throw new InvalidValueException(
-          "invalid restart policy " + quoted(text), "use always, unless-stopped or on-failure:3");
+          "invalid restart policy " + quoted(text),
+          "use no, always, unless-stopped or on-failure:3");
     }
     return text;
   }

@@ -5,6 +5,8 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -24,16 +26,21 @@ import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 final class ScalarNormalizer {
   private static final int MAX_NUMBER_LENGTH = 20;
   private static final Pattern COUNT = Pattern.compile("-?(0|[1-9][0-9]*)");
-  private static final Pattern MODE = Pattern.compile("0[0-7]{3}");
-  private static final Pattern MODE_WITHOUT_ZERO = Pattern.compile("[0-7]{3}");
+  private static final Pattern OCTAL_MODE = Pattern.compile("0o?([0-7]{1,4})");
+  private static final Pattern DECIMAL_MODE = Pattern.compile("0|[1-9][0-9]{0,3}");
+  private static final int MAX_MODE = 07777;
+
+  /** Common octal modes without their leading zero. */
+  private static final Pattern MODE_WITHOUT_ZERO = Pattern.compile("[4-7][04-7][04-7]");
+
   private static final Pattern SIZE =
-      Pattern.compile("[0-9]{1,18}(\\.[0-9]{1,9})? ?[kKmMgGtTpP]?[iI]?[bB]?");
-  private static final Pattern RATIO = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
+      Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?) ?([kKmMgGtTpP]?)[iI]?[bB]?");
+  private static final Pattern RATIO = Pattern.compile("-?[0-9]*\\.?[0-9]+");
   private static final Pattern DURATION =
       Pattern.compile("0|([0-9]{1,9}(\\.[0-9]{1,9})?(ns|us|µs|ms|s|m|h)){1,6}");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
-  private static final Set<String> YES = Set.of("true", "yes", "on", "y", "1");
-  private static final Set<String> NO = Set.of("false", "no", "off", "n", "0");
+  private static final Set<String> YES = Set.of("true", "yes", "on", "y");
+  private static final Set<String> NO = Set.of("false", "no", "off", "n");
 
   private final Interpolator interpolator;
   private final ComposeDiagnostics diagnostics;
@@ -107,8 +114,11 @@ final class ScalarNormalizer {
           diagnostics
               .parse(path, scalar, ScalarNormalizer::optionalFlag)
               .map(flag -> plain(scalar, flag));
-      case MODE ->
-          diagnostics.parse(path, scalar, ScalarNormalizer::mode).map(mode -> plain(scalar, mode));
+      case MODE -> mode(path, scalar);
+      case BYTES ->
+          diagnostics
+              .parse(path, scalar, ScalarNormalizer::bytes)
+              .map(bytes -> plain(scalar, bytes));
       case SIZE ->
           diagnostics.parse(path, scalar, ScalarNormalizer::size).map(size -> text(scalar, size));
       case CPUS ->
@@ -164,19 +174,36 @@ final class ScalarNormalizer {
     return text;
   }
 
-  /**
-   * Requires the leading zero. Without it, Docker reads a decimal number and sets a different mode.
-   */
-  private static String mode(String text) {
-    if (!MODE.matcher(text).matches()) {
-      throw new InvalidValueException(
-          "invalid file mode " + quoted(text),
-          "use "
-              + (MODE_WITHOUT_ZERO.matcher(text).matches()
-                  ? "0" + text
-                  : "an octal mode such as 0440"));
+  /** Like Docker, reads a mode without a leading zero as a decimal number. */
+  private Optional<YamlNode> mode(KeyPath path, YamlNode.Scalar scalar) {
+    Optional<String> mode = diagnostics.parse(path, scalar, ScalarNormalizer::octalMode);
+    if (MODE_WITHOUT_ZERO.matcher(scalar.text()).matches()
+        && !diagnostics.isSecret(scalar.position())) {
+      diagnostics.warn(
+          new ComposeNode(path, scalar),
+          scalar.text() + " is a decimal number and sets the mode " + mode.orElseThrow(),
+          "if you mean the octal mode, write 0" + scalar.text());
     }
-    return text;
+    return mode.map(octal -> plain(scalar, octal));
+  }
+
+  private static String octalMode(String text) {
+    Matcher octal = OCTAL_MODE.matcher(text);
+    if (octal.matches()) {
+      return "0%03o".formatted(Integer.parseInt(octal.group(1), 8));
+    }
+    if (!DECIMAL_MODE.matcher(text).matches() || Integer.parseInt(text) > MAX_MODE) {
+      throw new InvalidValueException(
+          "invalid file mode " + quoted(text), "use an octal mode such as 0440");
+    }
+    return "0%03o".formatted(Integer.parseInt(text));
+  }
+
+  private static String bytes(String text) {
+    MatchResult size = SIZE.matcher(size(text)).results().findFirst().orElseThrow();
+    String unit = size.group(2).toLowerCase(Locale.ROOT);
+    int exponent = unit.isEmpty() ? 0 : "kmgtp".indexOf(unit) + 1;
+    return String.valueOf((long) (Double.parseDouble(size.group(1)) * Math.pow(1024, exponent)));
   }
 
   private static String size(String text) {
@@ -196,13 +223,11 @@ final class ScalarNormalizer {
   }
 
   private static String flag(String text) {
-    if (text.equals("true") || text.equals("false")) {
-      return text;
-    }
     String lower = text.toLowerCase(Locale.ROOT);
-    String suggestion =
-        YES.contains(lower) ? "true" : NO.contains(lower) ? "false" : "true or false";
-    throw new InvalidValueException(quoted(text) + " is not a boolean", "use " + suggestion);
+    if (!YES.contains(lower) && !NO.contains(lower)) {
+      throw new InvalidValueException(quoted(text) + " is not a boolean", "use true or false");
+    }
+    return String.valueOf(YES.contains(lower));
   }
 
   private static String optionalFlag(String text) {

@@ -34,7 +34,13 @@ final class ServiceDefaults {
   private static YamlNode.Mapping withRestartPolicy(
       YamlNode.Mapping deploy, YamlNode.Mapping service) {
     String restart = scalar(service, "restart").orElse("");
-    if (!restart.startsWith(ON_FAILURE) || deploy.entry(POLICY).isPresent()) {
+    if (deploy.entry(POLICY).isPresent()) {
+      return deploy;
+    }
+    if (restart.equals("no")) {
+      return withoutRestarts(deploy);
+    }
+    if (!restart.startsWith(ON_FAILURE)) {
       return deploy;
     }
     YamlNode.Mapping policy =
@@ -52,6 +58,19 @@ final class ServiceDefaults {
                 policy,
                 "max_attempts",
                 new YamlNode.Scalar(deploy.position(), attempts, YamlNode.Style.PLAIN)));
+  }
+
+  /** Such a container can exit early by design, which swarm would count as a failed update. */
+  private static YamlNode.Mapping withoutRestarts(YamlNode.Mapping deploy) {
+    YamlNode.Mapping once =
+        YamlTreeEdits.update(
+            deploy, POLICY, policy -> YamlTreeEdits.withDefault(policy, "condition", "none"));
+    return isJob(deploy)
+        ? once
+        : YamlTreeEdits.update(
+            once,
+            "update_config",
+            update -> YamlTreeEdits.withDefault(update, "failure_action", "continue"));
   }
 
   private static YamlNode.Mapping withDeployDefaults(

@@ -1,7 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,17 +10,17 @@ import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
-import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 import org.personalcontainers.core.spec.tree.YamlNode.Style;
 
 /**
- * Converts a service's {@code tmpfs:} key, which {@code docker stack deploy} silently ignores, to
- * equivalent entries under {@code volumes:}.
+ * Converts a service's {@code tmpfs:} and {@code shm_size:} keys, which {@code docker stack deploy}
+ * ignores, to equivalent entries under {@code volumes:}.
  */
 final class TmpfsConverter {
   private static final String KEY = "tmpfs";
-  private static final String SERVICES = "services";
+  private static final String SHM_SIZE = "shm_size";
+  private static final String SHM = "/dev/shm";
   private static final String MOUNTS = "volumes";
   private static final Pattern SIZE = Pattern.compile("size=([0-9]{1,9})([kKmMgG]?)");
   private static final Map<String, Long> UNITS =
@@ -34,25 +33,14 @@ final class TmpfsConverter {
   }
 
   YamlNode.Mapping convert(YamlNode.Mapping document) {
-    return YamlTreeEdits.child(document, SERVICES).isPresent()
-        ? YamlTreeEdits.update(document, SERVICES, this::convertServices)
-        : document;
+    return YamlTreeEdits.mapServices(document, this::convert);
   }
 
-  private YamlNode.Mapping convertServices(YamlNode.Mapping services) {
-    KeyPath path = KeyPath.ROOT.key(SERVICES);
-    Map<String, Entry> converted = new LinkedHashMap<>(services.byKey());
-    converted.replaceAll(
-        (name, entry) ->
-            new Entry(
-                name, entry.position(), convert(new ComposeNode(path.key(name), entry.value()))));
-    return YamlTreeEdits.with(services, converted);
-  }
-
-  private YamlNode convert(ComposeNode service) {
+  private YamlNode.Mapping convert(ComposeNode service, YamlNode.Mapping mapping) {
     Optional<ComposeNode> tmpfs = service.child(KEY);
-    if (tmpfs.isEmpty() || !(service.tree() instanceof YamlNode.Mapping mapping)) {
-      return service.tree();
+    Optional<ComposeNode> shmSize = service.child(SHM_SIZE);
+    if (tmpfs.isEmpty() && shmSize.isEmpty()) {
+      return mapping;
     }
     List<YamlNode> mounts = new ArrayList<>();
     service
@@ -60,20 +48,35 @@ final class TmpfsConverter {
         .map(ComposeNode::items)
         .orElse(List.of())
         .forEach(node -> mounts.add(node.tree()));
-    tmpfs.get().items().forEach(node -> mounts.add(mount(node)));
-    SourcePosition position = tmpfs.get().tree().position();
+    tmpfs.ifPresent(list -> list.items().forEach(node -> mounts.add(mount(node))));
+    if (shmSize.isPresent() && mounts.stream().noneMatch(TmpfsConverter::mountsShm)) {
+      YamlNode size = shmSize.get().tree();
+      mounts.add(
+          YamlTreeEdits.update(
+              mount(size.position(), SHM), KEY, all -> YamlTreeEdits.with(all, "size", size)));
+    }
+    SourcePosition position = tmpfs.or(() -> shmSize).orElseThrow().tree().position();
     return YamlTreeEdits.with(
-        YamlTreeEdits.without(mapping, KEY),
+        YamlTreeEdits.without(YamlTreeEdits.without(mapping, KEY), SHM_SIZE),
         MOUNTS,
         new YamlNode.Sequence(position, mounts, Extent.COMPLETE));
+  }
+
+  private static boolean mountsShm(YamlNode mount) {
+    ComposeNode node = new ComposeNode(KeyPath.ROOT, mount);
+    return List.of(node.child("target").orElse(node).text().orElse("").split(":", -1))
+        .contains(SHM);
+  }
+
+  private static YamlNode.Mapping mount(SourcePosition position, String target) {
+    YamlNode.Mapping typed = YamlTreeEdits.withDefault(YamlTreeEdits.empty(position), "type", KEY);
+    return YamlTreeEdits.withDefault(typed, "target", target);
   }
 
   /** Converts an entry such as {@code /run} or {@code /run:size=64m,mode=1777}. */
   private YamlNode mount(ComposeNode node) {
     List<String> fields = List.of(node.text().orElse("").split("[:,]", -1));
-    YamlNode.Mapping typed =
-        YamlTreeEdits.withDefault(YamlTreeEdits.empty(node.tree().position()), "type", KEY);
-    YamlNode.Mapping mount = YamlTreeEdits.withDefault(typed, "target", fields.getFirst());
+    YamlNode.Mapping mount = mount(node.tree().position(), fields.getFirst());
     List<String> options = fields.subList(1, fields.size());
     List<Matcher> sizes = options.stream().map(SIZE::matcher).filter(Matcher::matches).toList();
     if (sizes.size() < options.size()) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Ignored;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Rejected;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Restricted;
@@ -22,6 +23,11 @@ final class UnsupportedKeys {
           "swarm publishes ports on all addresses of a node",
           "remove the IP address to publish on all addresses; to keep the port private, do not"
               + " publish it and connect the services through a shared network");
+
+  static final Rejected ENV_FORMAT =
+      new Rejected(
+          "env file formats are not supported",
+          "remove format, and put values that contain $ in single quotes");
 
   static final Rejected NO_DEVICES =
       new Rejected(
@@ -45,8 +51,8 @@ final class UnsupportedKeys {
               "default", DEFAULT_NETWORK_MODE,
               "service", SHARED_NETWORK_MODE,
               "container", SHARED_NETWORK_MODE,
-              "none", useNetworkInstead("closed", "{internal: true}"),
-              "host", useNetworkInstead("host", "{external: true, name: host}")),
+              "none", useNetworkInstead("closed", "{internal: true}")),
+          Set.of("host"),
           Optional.of(useNetworkInstead("NAME", "{external: true}")));
 
   private static final Rejected NODE_LOCAL_DRIVER =
@@ -70,13 +76,15 @@ final class UnsupportedKeys {
               new Rejected(
                   "the host network already exists on each node and cannot be created",
                   "use {external: true, name: host}")),
+          Set.of(),
           Optional.empty());
 
   private UnsupportedKeys() {}
 
   private static Rejected useNetworkInstead(String network, String definition) {
     return new Rejected(
-        "swarm does not support network_mode, so the service would use the networks of the stack",
+        "swarm does not support this network mode, so the service would use the networks of the"
+            + " stack",
         "use networks: [%1$s], and add networks: {%1$s: %2$s} at the top level"
             .formatted(network, definition));
   }
@@ -92,17 +100,10 @@ final class UnsupportedKeys {
 
   private static void addIgnored(Map<String, Rule> rules) {
     ignore(
-        rules, "build", "swarm does not build images", "build the image and push it to a registry");
-    ignore(
         rules,
-        "container_name",
-        "swarm names containers automatically, because a service can have several",
-        "use the service name as the host name");
-    ignore(
-        rules,
-        "depends_on",
-        "swarm starts services in any order and does not wait for conditions",
-        "make the service retry until its dependencies are available");
+        "build",
+        "swarm only pulls images, so the image must be built and pushed to a registry",
+        "after each change, run: docker compose build --push");
     ignore(
         rules,
         "privileged",
@@ -113,17 +114,13 @@ final class UnsupportedKeys {
         "devices",
         "swarm does not pass devices to services",
         "run this container with docker run or docker compose on the node that has the device");
-    ignore(rules, "links", "services reach each other by service name", "use the service name");
+
     ignore(
         rules,
         "external_links",
         "containers outside the stack are reached through a shared network",
         "use an external network");
-    ignore(
-        rules,
-        "expose",
-        "services in the same network can reach all ports of each other",
-        "remove it, or use ports: for external access");
+
     for (String key :
         List.of(
             "cgroup_parent",
@@ -133,7 +130,6 @@ final class UnsupportedKeys {
             "mac_address",
             "pid",
             "security_opt",
-            "shm_size",
             "userns_mode")) {
       ignore(rules, key, "swarm ignores it", "remove it");
     }
@@ -151,11 +147,14 @@ final class UnsupportedKeys {
             "cpu_period",
             "cpu_rt_period",
             "cpu_rt_runtime",
+            "cpu_shares",
+            "cpuset",
             "device_cgroup_rules",
             "dns_opt",
             "gpus",
             "group_add",
             "mem_swappiness",
+            "memswap_limit",
             "oom_kill_disable",
             "runtime",
             "storage_opt",
@@ -163,6 +162,7 @@ final class UnsupportedKeys {
             "uts")) {
       ignore(rules, key, NO_EQUIVALENT, "remove it");
     }
+    ignore(rules, "cpu_quota", NO_EQUIVALENT, "use cpus: instead");
     for (String key : List.of("attach", "develop", "pull_policy", "pull_refresh_after")) {
       ignore(rules, key, "only docker compose uses it", "remove it");
     }
@@ -188,34 +188,16 @@ final class UnsupportedKeys {
             "endpoint_mode")) {
       reject(rules, key, key + " is not allowed at the service level", "move it under deploy:");
     }
-    reject(rules, "scale", "swarm does not support scale", "use deploy: {replicas: ...}");
+
     reject(
         rules,
         "constraints",
         "constraints is not allowed at the service level",
         "use deploy: {placement: {constraints: [...]}}");
-    limit(rules, "cpus", "limits: {cpus: ...}");
-    limit(rules, "cpu_quota", "limits: {cpus: ...}");
-    limit(rules, "cpu_shares", "reservations: {cpus: ...}");
-    limit(rules, "cpuset", "limits: {cpus: ...}");
-    limit(rules, "mem_limit", "limits: {memory: ...}");
-    limit(rules, "memswap_limit", "limits: {memory: ...}");
-    limit(rules, "mem_reservation", "reservations: {memory: ...}");
-    limit(rules, "pids_limit", "limits: {pids: ...}");
   }
 
   private static void addForbidden(Map<String, Rule> rules) {
-    reject(
-        rules,
-        "extends",
-        "extends is not supported",
-        "copy the keys of the other service, or share them with a YAML anchor: &NAME and <<:"
-            + " *NAME");
-    reject(
-        rules,
-        "profiles",
-        "swarm does not support profiles, so this service would always run",
-        "remove the key or the service");
+
     reject(
         rules,
         "volumes_from",
@@ -248,11 +230,7 @@ final class UnsupportedKeys {
   static Map<String, Rule> forDocument() {
     Map<String, Rule> rules = new HashMap<>();
     ignore(rules, "name", "the stack name comes from the deploy command", "remove it");
-    reject(
-        rules,
-        "include",
-        "include is not supported",
-        "copy the content of the other file into this one, or deploy it as a separate stack");
+    reject(rules, "include", "include is not supported", ComposeErrorHints.MERGE_FILES);
     reject(rules, "models", "swarm does not support models", "remove them");
     return rules;
   }
@@ -271,13 +249,5 @@ final class UnsupportedKeys {
 
   private static void reject(Map<String, Rule> rules, String key, String message, String remedy) {
     rules.put(key, new Rejected(message, remedy));
-  }
-
-  private static void limit(Map<String, Rule> rules, String key, String replacement) {
-    reject(
-        rules,
-        key,
-        "swarm does not support " + key + " at the service level",
-        "use deploy: {resources: {" + replacement + "}}");
   }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The schema of a value in a compose file. */
@@ -26,6 +27,8 @@ sealed interface ValueSchema {
     OPTIONAL_FLAG("true or false"),
     DURATION("a duration such as 30s"),
     SIZE("a size such as 64M"),
+    /** A size that Docker takes only as a number of bytes. */
+    BYTES("a size such as 64M"),
     CPUS("a number such as 0.5");
 
     private final String expected;
@@ -51,15 +54,19 @@ sealed interface ValueSchema {
    * Text with some values that swarm does not support.
    *
    * @param rules the rules by the part before the first colon, as in {@code service:web}
+   * @param supported the values that have no rule
    * @param fallback the rule for all other values; empty if swarm supports them
    */
-  record Restricted(Map<String, Rule> rules, Optional<Rule> fallback) implements ValueSchema {
+  record Restricted(Map<String, Rule> rules, Set<String> supported, Optional<Rule> fallback)
+      implements ValueSchema {
     public Restricted {
       rules = Map.copyOf(rules);
+      supported = Set.copyOf(supported);
     }
 
     Optional<Rule> ruleFor(String text) {
-      return Optional.ofNullable(rules.get(text.replaceFirst("(?s):.*", ""))).or(() -> fallback);
+      return Optional.ofNullable(rules.get(text.replaceFirst("(?s):.*", "")))
+          .or(() -> fallback.filter(_ -> !supported.contains(text)));
     }
   }
 

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
@@ -36,6 +38,17 @@ final class YamlTreeEdits {
     return with(mapping, entries);
   }
 
+  /** Converts a list of names to mapping syntax, with an empty mapping for each name. */
+  static Map<String, Entry> emptyEntries(YamlNode.Sequence names) {
+    Map<String, Entry> entries = new LinkedHashMap<>();
+    for (YamlNode item : names.items()) {
+      if (item instanceof YamlNode.Scalar name) {
+        entries.put(name.text(), new Entry(name.text(), name.position(), empty(name.position())));
+      }
+    }
+    return entries;
+  }
+
   static YamlNode.Mapping without(YamlNode.Mapping mapping, String key) {
     Map<String, Entry> entries = new LinkedHashMap<>(mapping.byKey());
     entries.remove(key);
@@ -59,6 +72,25 @@ final class YamlTreeEdits {
   static YamlNode.Mapping update(
       YamlNode.Mapping mapping, String key, UnaryOperator<YamlNode.Mapping> change) {
     return with(mapping, key, change.apply(child(mapping, key).orElse(empty(mapping.position()))));
+  }
+
+  /** Transforms each service of a document. The function gets it as a node and as a mapping. */
+  static YamlNode.Mapping mapServices(
+      YamlNode.Mapping document,
+      BiFunction<ComposeNode, YamlNode.Mapping, YamlNode.Mapping> change) {
+    Optional<YamlNode.Mapping> services = child(document, "services");
+    if (services.isEmpty()) {
+      return document;
+    }
+    Map<String, Entry> entries = new LinkedHashMap<>(services.get().byKey());
+    entries.replaceAll(
+        (name, entry) -> {
+          ComposeNode node = new ComposeNode(KeyPath.ROOT.key("services").key(name), entry.value());
+          return entry.value() instanceof YamlNode.Mapping service
+              ? new Entry(name, entry.position(), change.apply(node, service))
+              : entry;
+        });
+    return with(document, "services", with(services.get(), entries));
   }
 
   static Optional<YamlNode.Mapping> child(YamlNode.Mapping mapping, String key) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Tracks YAML anchors and the number of values that aliases have expanded to. */
-final class YamlAnchors {
+public final class YamlAnchors {
   /** Without a limit, a few hundred bytes can expand to billions of values. */
   static final int MAX_EXPANDED_VALUES = 50_000;
 
@@ -21,7 +21,7 @@ final class YamlAnchors {
   }
 
   /** Counts one more expansion of the node, and returns whether the total is within the limit. */
-  boolean tryExpand(YamlNode node) {
+  public boolean tryExpand(YamlNode node) {
     expandedValues = Math.min(MAX_EXPANDED_VALUES + 1, expandedValues + size(node));
     return expandedValues <= MAX_EXPANDED_VALUES;
   }

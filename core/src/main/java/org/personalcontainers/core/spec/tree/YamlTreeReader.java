@@ -31,6 +31,10 @@ public final class YamlTreeReader {
   private static final int MAX_ATTEMPTS = 20;
   private static final Pattern TOP_KEY = Pattern.compile("[A-Za-z_\"'][^\\s#]*\\s*:(\\s.*)?");
 
+  /** These tags change nothing, because the schema determines the type of each value. */
+  private static final Pattern STANDARD_TAG =
+      Pattern.compile("tag:yaml\\.org,2002:(merge|str|int|float|bool|null|map|seq)");
+
   private final List<String> lines;
   private final ParseContext context;
   private final YamlNodeBuilder.MappingBuilder root =
@@ -154,7 +158,9 @@ public final class YamlTreeReader {
 
   private Next handle(ScalarEvent scalar) {
     SourcePosition position = SourcePosition.of(scalar.getStartMark());
-    YamlNode.Style style = scalar.isPlain() ? YamlNode.Style.PLAIN : YamlNode.Style.QUOTED;
+    boolean isString = "tag:yaml.org,2002:str".equals(scalar.getTag());
+    YamlNode.Style style =
+        scalar.isPlain() && !isString ? YamlNode.Style.PLAIN : YamlNode.Style.QUOTED;
     YamlNode tree = new YamlNode.Scalar(position, scalar.getValue(), style);
     if (rejectTagOrAnchor(scalar, scalar.getTag(), position)) {
       return add(new YamlNode.Invalid(position));
@@ -238,7 +244,7 @@ public final class YamlTreeReader {
         "use lines such as " + context.fileType().exampleLine());
   }
 
-  /** Reports tags, and anchors if they are not supported. Both can obscure what a file means. */
+  /** Reports the tags and anchors that the file type does not support. */
   private boolean rejectTagOrAnchor(NodeEvent event, String tag, SourcePosition position) {
     if (event.getAnchor() != null && !expandsAliases()) {
       context.add(
@@ -247,14 +253,15 @@ public final class YamlTreeReader {
           "anchor " + quoted("&" + event.getAnchor()) + " is not supported",
           "remove it, and repeat the value where it is needed");
     }
-    if (tag != null) {
-      context.add(
-          currentPath(),
-          position,
-          "tag " + quoted(tag.replace("tag:yaml.org,2002:", "!!")) + " is not supported",
-          "remove it");
+    if (tag == null || (expandsAliases() && STANDARD_TAG.matcher(tag).matches())) {
+      return false;
     }
-    return tag != null;
+    context.add(
+        currentPath(),
+        position,
+        "tag " + quoted(tag.replace("tag:yaml.org,2002:", "!!")) + " is not supported",
+        "remove it");
+    return true;
   }
 
   private KeyPath currentPath() {

@@ -1,0 +1,5 @@
+services:
+  a: {extends: b}
+  b: {extends: a}
+  c: {extends: {file: common.yml, service: c}}
+  d: {extends: {service: nowhere}}

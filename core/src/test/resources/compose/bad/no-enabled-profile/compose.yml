@@ -1,0 +1,1 @@
+services: {web: {image: web, profiles: [web]}}

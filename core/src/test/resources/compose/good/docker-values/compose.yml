@@ -1,0 +1,16 @@
+x-defaults: &defaults {tty: yes, init: False}
+services:
+  web:
+    !!merge <<: *defaults
+    image: web
+    environment:
+      EMPTY: ${NOT_SET}
+      TEXT: !!str null
+    volumes: ["${VOLUME_PATH}data:/data"]
+    configs:
+      - {source: a, target: /decimal, mode: 365}
+      - {source: a, target: /octal, mode: 0o440}
+      - {source: a, target: /doubtful, mode: 440}
+    deploy: {rollback_config: {failure_action: rollback, parallelism: 0}}
+volumes: {data: {}}
+configs: {a: {content: a}}
