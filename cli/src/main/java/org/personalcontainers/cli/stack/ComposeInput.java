@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.spec.StackName;
@@ -178,7 +178,7 @@ public record ComposeInput(
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  private CliException localFilesUnavailable(ComposeRelativePath path) {
+  private CliException localFilesUnavailable(LocalFilePath path) {
     return CliException.invalidInput(
         label
             + " references "
@@ -188,7 +188,7 @@ public record ComposeInput(
   }
 
   /** Returns the file name and, if it can be found, the line that mentions the path. */
-  private String locate(ComposeRelativePath path) {
+  private String locate(LocalFilePath path) {
     List<String> lines = text().lines().map(line -> line.replaceFirst("(^| )#.*", "")).toList();
     Pattern mention =
         Pattern.compile("(?<![\\w.-])" + Pattern.quote(path.value()) + "(?![\\w.:/-])");
@@ -200,7 +200,7 @@ public record ComposeInput(
   }
 
   /** A file from a pipe may be a download, so it must not read files such as ~/.ssh/id_rsa. */
-  private Path resolve(ComposeRelativePath path) {
+  private Path resolve(LocalFilePath path) {
     Path parent = directory.orElseThrow(() -> localFilesUnavailable(path));
     if (path.isOutside() && defaultName.isEmpty()) {
       throw CliException.invalidInput(
@@ -217,7 +217,7 @@ public record ComposeInput(
 
   /** Reads a file that the compose file references, up to the size limit. */
   byte[] read(RequiredFile required) {
-    ComposeRelativePath path = required.path();
+    LocalFilePath path = required.path();
     Path file = resolve(path);
     try (InputStream stream = Files.newInputStream(file)) {
       byte[] content = readBounded(file.toString(), stream);

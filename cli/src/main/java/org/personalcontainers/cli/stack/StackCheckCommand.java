@@ -20,8 +20,8 @@ import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.StackSource;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
@@ -129,7 +129,7 @@ final class StackCheckCommand implements CliCommand {
       StackName name, ComposeInput compose, VariableValues values, CliConsole console) {
     ValidatedStack stack =
         ValidatedStack.of(compose, values, VariableValues.builtIn(name).byName());
-    Map<ComposeRelativePath, byte[]> files = new TreeMap<>();
+    Map<LocalFilePath, byte[]> files = new TreeMap<>();
     stack
         .toRequest(console)
         .files()

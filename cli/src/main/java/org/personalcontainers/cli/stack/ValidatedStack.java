@@ -12,8 +12,8 @@ import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -48,7 +48,7 @@ record ValidatedStack(
 
   /** Reads the referenced files. Fails if they exceed the manager's limits. */
   DeployStackRequest toRequest(CliConsole console) {
-    SortedMap<ComposeRelativePath, String> files = new TreeMap<>();
+    SortedMap<LocalFilePath, String> files = new TreeMap<>();
     for (RequiredFile required : file.requiredFiles()) {
       files.put(required.path(), GzipCodec.encode(compose.read(required)));
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.spec.StackName;
 
@@ -84,7 +84,7 @@ class ComposeDownloaderTest {
                     () ->
                         file.read(
                             new RequiredFile(
-                                new ComposeRelativePath("pom.xml"), RequiredFile.Use.CONFIG)))
+                                new LocalFilePath("pom.xml"), RequiredFile.Use.CONFIG)))
                 .getMessage());
     assertTrue(
         error.contains(

@@ -3,7 +3,7 @@ package org.personalcontainers.core.api;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.BindSourcePath;
-import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -22,7 +22,7 @@ public record DeployStackRequest(
     String file,
     String text,
     SortedMap<VariableName, VariableValue> values,
-    SortedMap<ComposeRelativePath, String> files,
+    SortedMap<LocalFilePath, String> files,
     Optional<SortedMap<BindSourcePath, BindSource>> binds,
     Optional<Compression> compression) {
   /** The limit for all files of a stack before compression. */
@@ -49,7 +49,7 @@ public record DeployStackRequest(
       String file,
       String text,
       SortedMap<VariableName, VariableValue> values,
-      SortedMap<ComposeRelativePath, String> files) {
+      SortedMap<LocalFilePath, String> files) {
     this(file, text, values, files, Optional.empty(), Optional.empty());
   }
 

@@ -42,7 +42,7 @@ public record ComposeFile(
    * duplicates.
    */
   public List<RequiredFile> requiredFiles() {
-    SortedMap<ComposeRelativePath, RequiredFile> required = new TreeMap<>();
+    SortedMap<LocalFilePath, RequiredFile> required = new TreeMap<>();
     Stream.of(
             files(configs, Use.CONFIG),
             files(secrets, Use.SECRET),

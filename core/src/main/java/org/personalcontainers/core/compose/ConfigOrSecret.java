@@ -7,7 +7,7 @@ public record ConfigOrSecret(ResourceName key, Optional<ResourceName> name, Sour
   public sealed interface Source {}
 
   /** The content is a file that is uploaded with the compose file. */
-  public record Local(ComposeRelativePath path) implements Source {}
+  public record Local(LocalFilePath path) implements Source {}
 
   /** The content is in the compose file or in a variable. */
   public record Inline(VariableValue content) implements Source {}

@@ -23,7 +23,7 @@ public sealed interface RenderResult {
   }
 
   /** At least one referenced file was not uploaded. */
-  record MissingFiles(List<ComposeRelativePath> paths) implements RenderResult {
+  record MissingFiles(List<LocalFilePath> paths) implements RenderResult {
     public MissingFiles {
       paths = List.copyOf(paths);
     }

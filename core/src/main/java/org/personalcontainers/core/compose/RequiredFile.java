@@ -1,7 +1,7 @@
 package org.personalcontainers.core.compose;
 
 /** A local file that must be uploaded with a compose file, and what it is used for. */
-public record RequiredFile(ComposeRelativePath path, Use use) {
+public record RequiredFile(LocalFilePath path, Use use) {
   public enum Use {
     CONFIG,
     SECRET,

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
@@ -76,8 +76,8 @@ abstract class StackContract extends PortContract {
   }
 
   static RenderResult.Ready render(String compose, VariableValues values) {
-    Map<ComposeRelativePath, byte[]> files =
-        Map.of(ComposeRelativePath.of("./password"), "hunter2".getBytes(StandardCharsets.UTF_8));
+    Map<LocalFilePath, byte[]> files =
+        Map.of(LocalFilePath.of("./password"), "hunter2".getBytes(StandardCharsets.UTF_8));
     ComposeParseResult parseResult = ComposeYaml.parse("compose.yml", compose, values);
     return parseResult instanceof ComposeParseResult.Parsed(var file, var notices)
             && ComposeYaml.render(file, BLOG, files) instanceof RenderResult.Ready ready

@@ -14,7 +14,7 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.SpecStackSettings;
@@ -182,7 +182,7 @@ public record DeployRequestParser(
     RequestFiles files = new RequestFiles(request);
     return switch (ComposeYaml.render(
         binds.rewrite(file, request, files), name, files, repository.secrets())) {
-      case RenderResult.MissingFiles(List<ComposeRelativePath> paths) ->
+      case RenderResult.MissingFiles(List<LocalFilePath> paths) ->
           throw ApiException.badRequest(
               "files referenced by "
                   + request.file()

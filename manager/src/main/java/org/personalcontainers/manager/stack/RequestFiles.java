@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.manager.cluster.ApiException;
 
 /**
  * The files of a deploy request. Each is decoded when it is read, because the heap has no room for
  * all of them. Reading fails once the total exceeds the limit.
  */
-final class RequestFiles extends AbstractMap<ComposeRelativePath, byte[]> {
+final class RequestFiles extends AbstractMap<LocalFilePath, byte[]> {
   private final DeployStackRequest request;
   private long total;
 
@@ -25,12 +25,12 @@ final class RequestFiles extends AbstractMap<ComposeRelativePath, byte[]> {
 
   @Override
   public byte @Nullable [] get(@Nullable Object path) {
-    String text = path instanceof ComposeRelativePath ? request.files().get(path) : null;
+    String text = path instanceof LocalFilePath ? request.files().get(path) : null;
     return text == null ? null : decode(String.valueOf(path), text);
   }
 
   @Override
-  public Set<Map.Entry<ComposeRelativePath, byte[]>> entrySet() {
+  public Set<Map.Entry<LocalFilePath, byte[]>> entrySet() {
     return request.files().entrySet().stream()
         .map(file -> Map.entry(file.getKey(), decode(file.getKey().value(), file.getValue())))
         .collect(Collectors.toSet());

@@ -24,8 +24,8 @@ import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.UploadPiece;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.compose.BindSourcePath;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.json.JsonCodec;
@@ -51,11 +51,11 @@ class StackFilesTest {
 
   private static ApiCall<?, DeployStackResult> deployment(String image, List<byte[]> contents) {
     StringBuilder text = new StringBuilder("services: {web: {image: '" + image + "'}}\nconfigs:\n");
-    SortedMap<ComposeRelativePath, String> files = new TreeMap<>();
+    SortedMap<LocalFilePath, String> files = new TreeMap<>();
     for (byte[] content : contents) {
       String name = "c" + (char) ('A' + files.size() / 10) + files.size() % 10;
       text.append("  %s: {file: %1$s}\n".formatted(name));
-      files.put(ComposeRelativePath.of(name), GzipCodec.encode(content));
+      files.put(LocalFilePath.of(name), GzipCodec.encode(content));
     }
     return ApiEndpoints.DEPLOY_STACK
         .call(

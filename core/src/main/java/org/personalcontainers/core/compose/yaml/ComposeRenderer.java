@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ConfigOrSecret;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ResourceName;
@@ -43,7 +43,7 @@ final class ComposeRenderer {
 
   ComposeRenderer(
       StackName stack,
-      Map<ComposeRelativePath, byte[]> uploaded,
+      Map<LocalFilePath, byte[]> uploaded,
       Set<SecretName> clusterSecrets,
       VariableValues values) {
     this.stack = stack;

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
@@ -93,7 +93,7 @@ final class ComposeServiceParser {
     boolean optional = node.child("required").filter(flag -> flag.hasText("false")).isPresent();
     RequiredFile.Use use =
         optional ? RequiredFile.Use.OPTIONAL_ENVIRONMENT : RequiredFile.Use.ENVIRONMENT;
-    return path.flatMap(found -> value(found, ComposeRelativePath::of))
+    return path.flatMap(found -> value(found, LocalFilePath::of))
         .map(found -> new RequiredFile(found, use));
   }
 

@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.function.BiFunction;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackSetting;
@@ -225,7 +225,7 @@ public final class ComposeYaml {
    * @param files the uploaded local files
    */
   public static RenderResult render(
-      ComposeFile file, StackName stack, Map<ComposeRelativePath, byte[]> files) {
+      ComposeFile file, StackName stack, Map<LocalFilePath, byte[]> files) {
     return render(file, stack, files, Set.of());
   }
 
@@ -237,7 +237,7 @@ public final class ComposeYaml {
   public static RenderResult render(
       ComposeFile file,
       StackName stack,
-      Map<ComposeRelativePath, byte[]> files,
+      Map<LocalFilePath, byte[]> files,
       Set<SecretName> clusterSecrets) {
     return new ComposeRenderer(stack, files, clusterSecrets, file.values()).render(file);
   }

@@ -2,9 +2,9 @@ package org.personalcontainers.core.compose.yaml;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ConfigOrSecret;
 import org.personalcontainers.core.compose.ConfigOrSecret.Source;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -82,7 +82,7 @@ final class ConfigOrSecretParser {
     return switch (node.path().last()) {
       case "file" ->
           node.scalar()
-              .flatMap(scalar -> diagnostics.parse(node.path(), scalar, ComposeRelativePath::of))
+              .flatMap(scalar -> diagnostics.parse(node.path(), scalar, LocalFilePath::of))
               .map(ConfigOrSecret.Local::new);
       case "content" ->
           node.scalar()

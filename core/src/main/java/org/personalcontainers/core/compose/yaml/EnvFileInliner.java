@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.EnvParseResult;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -50,7 +50,7 @@ final class EnvFileInliner {
     return variables.isEmpty() ? rest : YamlTreeEdits.withSettings(rest, ENVIRONMENT, variables);
   }
 
-  private VariableValues values(ComposeRelativePath path) {
+  private VariableValues values(LocalFilePath path) {
     return files
         .find(path)
         .map(content -> EnvFileParser.parse(path.value(), content, overrides))

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.LocalFilePath;
 
 /**
  * The files that were uploaded with a compose file. Records the paths that are requested but
  * missing.
  */
 final class UploadedFiles {
-  private final Map<ComposeRelativePath, byte[]> contents;
-  private final List<ComposeRelativePath> missing = new ArrayList<>();
+  private final Map<LocalFilePath, byte[]> contents;
+  private final List<LocalFilePath> missing = new ArrayList<>();
 
-  UploadedFiles(Map<ComposeRelativePath, byte[]> contents) {
+  UploadedFiles(Map<LocalFilePath, byte[]> contents) {
     this.contents = contents;
   }
 
-  Optional<byte[]> find(ComposeRelativePath path) {
+  Optional<byte[]> find(LocalFilePath path) {
     Optional<byte[]> content = Optional.ofNullable(contents.get(path));
     if (content.isEmpty()) {
       missing.add(path);
@@ -27,7 +27,7 @@ final class UploadedFiles {
     return content;
   }
 
-  List<ComposeRelativePath> missing() {
+  List<LocalFilePath> missing() {
     return List.copyOf(new TreeSet<>(missing));
   }
 }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.EnvParseResult;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.VariableValues;
@@ -111,7 +111,7 @@ class ComposeFuzzTest {
   }
 
   private static String render(ComposeFile file) {
-    Map<ComposeRelativePath, byte[]> contents =
+    Map<LocalFilePath, byte[]> contents =
         file.requiredFiles().stream()
             .map(RequiredFile::path)
             .collect(Collectors.toMap(Function.identity(), _ -> EMPTY));

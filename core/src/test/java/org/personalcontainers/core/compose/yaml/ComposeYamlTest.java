@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ContentHashedName;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
@@ -59,13 +59,12 @@ class ComposeYamlTest {
   @Test
   void reportsMissingFiles() {
     ComposeFile file = parse(TWO_FILES, VariableValues.NONE);
-    Map<ComposeRelativePath, byte[]> one = Map.of(ComposeRelativePath.of("b/a"), bytes("x"));
+    Map<LocalFilePath, byte[]> one = Map.of(LocalFilePath.of("b/a"), bytes("x"));
     assertEquals(
-        new RenderResult.MissingFiles(List.of(ComposeRelativePath.of("a"))),
+        new RenderResult.MissingFiles(List.of(LocalFilePath.of("a"))),
         ComposeYaml.render(file, STACK, one));
     assertEquals(
-        new RenderResult.MissingFiles(
-            List.of(ComposeRelativePath.of("a"), ComposeRelativePath.of("b/a"))),
+        new RenderResult.MissingFiles(List.of(LocalFilePath.of("a"), LocalFilePath.of("b/a"))),
         ComposeYaml.render(file, STACK, Map.of()));
   }
 
@@ -96,17 +95,12 @@ class ComposeYamlTest {
   }
 
   private static String render(ComposeFile file, String content) {
-    Map<ComposeRelativePath, byte[]> contents =
-        Map.of(
-            ComposeRelativePath.of("a"),
-            bytes(content),
-            ComposeRelativePath.of("b/a"),
-            bytes("same"));
+    Map<LocalFilePath, byte[]> contents =
+        Map.of(LocalFilePath.of("a"), bytes(content), LocalFilePath.of("b/a"), bytes("same"));
     return ready(file, contents).stack().compose();
   }
 
-  private static RenderResult.Ready ready(
-      ComposeFile file, Map<ComposeRelativePath, byte[]> contents) {
+  private static RenderResult.Ready ready(ComposeFile file, Map<LocalFilePath, byte[]> contents) {
     return assertInstanceOf(RenderResult.Ready.class, ComposeYaml.render(file, STACK, contents));
   }
 
@@ -190,8 +184,7 @@ class ComposeYamlTest {
   }
 
   private static SortedMap<ServiceName, ContentHash> services(String text, String environment) {
-    Map<ComposeRelativePath, byte[]> files =
-        Map.of(ComposeRelativePath.of("e.env"), bytes(environment));
+    Map<LocalFilePath, byte[]> files = Map.of(LocalFilePath.of("e.env"), bytes(environment));
     return ready(parse(text, VariableValues.NONE), files).services();
   }
 
@@ -257,11 +250,11 @@ class ComposeYamlTest {
   @Test
   void environmentOverridesEnvFilesAndLaterFileOverridesEarlier() {
     String text = "services: {web: {image: nginx, env_file: [a, b], environment: {X: own}}}";
-    Map<ComposeRelativePath, byte[]> files =
+    Map<LocalFilePath, byte[]> files =
         Map.of(
-            ComposeRelativePath.of("a"),
+            LocalFilePath.of("a"),
             bytes("X=a\nB=a\nZ='a b'\n"),
-            ComposeRelativePath.of("b"),
+            LocalFilePath.of("b"),
             bytes("B=b\n"));
     String compose = ready(parse(text, VariableValues.NONE), files).stack().compose();
     assertTrue(compose.contains("X: own\n"), compose);
@@ -276,7 +269,7 @@ class ComposeYamlTest {
         ComposeYaml.render(
             parse("services: {web: {image: nginx, env_file: a}}", VariableValues.NONE),
             STACK,
-            Map.of(ComposeRelativePath.of("a"), bytes("1X=a")));
+            Map.of(LocalFilePath.of("a"), bytes("1X=a")));
     assertInstanceOf(RenderResult.Invalid.class, result);
   }
 

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeRelativePath;
 import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.EnvParseResult;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.VariableValues;
@@ -147,12 +147,12 @@ class GoldenStacksTest {
     };
   }
 
-  private static Map<ComposeRelativePath, byte[]> contents(Path folder) throws IOException {
-    Map<ComposeRelativePath, byte[]> contents = new TreeMap<>();
+  private static Map<LocalFilePath, byte[]> contents(Path folder) throws IOException {
+    Map<LocalFilePath, byte[]> contents = new TreeMap<>();
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         contents.put(
-            ComposeRelativePath.of(folder.relativize(file).toString()), Files.readAllBytes(file));
+            LocalFilePath.of(folder.relativize(file).toString()), Files.readAllBytes(file));
       }
     }
     return contents;

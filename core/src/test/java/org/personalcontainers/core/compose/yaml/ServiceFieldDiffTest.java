@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeRelativePath;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
@@ -27,8 +27,8 @@ class ServiceFieldDiffTest {
     String text = "services: {web: {" + keys + "}}\n" + SETTINGS + rest;
     var parsed =
         assertInstanceOf(ComposeParseResult.Parsed.class, ComposeYaml.parse("f", text, VALUES));
-    Map<ComposeRelativePath, byte[]> files =
-        Map.of(new ComposeRelativePath("a.env"), "URL=db1\n".getBytes(StandardCharsets.UTF_8));
+    Map<LocalFilePath, byte[]> files =
+        Map.of(new LocalFilePath("a.env"), "URL=db1\n".getBytes(StandardCharsets.UTF_8));
     var ready =
         assertInstanceOf(
             RenderResult.Ready.class,

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.spec.InvalidValueException;
 
-class ComposeRelativePathTest {
+class LocalFilePathTest {
   @ParameterizedTest
   @CsvSource({
     "a,a",
@@ -28,24 +28,24 @@ class ComposeRelativePathTest {
     "~/a,~/a"
   })
   void normalizesPath(String path, String normalized) {
-    assertEquals(normalized, ComposeRelativePath.of(path).value());
+    assertEquals(normalized, LocalFilePath.of(path).value());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"..", "../a", "a/../../b", "/", "/a", "~", "~/a", "a/../.."})
   void detectsPathOutsideComposeDirectory(String path) {
-    assertTrue(ComposeRelativePath.of(path).isOutside());
+    assertTrue(LocalFilePath.of(path).isOutside());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a\nb", "a\0"})
   void rejectsControlCharacters(String path) {
-    assertThrows(InvalidValueException.class, () -> ComposeRelativePath.of(path));
+    assertThrows(InvalidValueException.class, () -> LocalFilePath.of(path));
   }
 
   @Test
   void constructorRequiresNormalizedPath() {
-    assertThrows(InvalidValueException.class, () -> new ComposeRelativePath("./a"));
-    assertThrows(InvalidValueException.class, () -> new ComposeRelativePath(""));
+    assertThrows(InvalidValueException.class, () -> new LocalFilePath("./a"));
+    assertThrows(InvalidValueException.class, () -> new LocalFilePath(""));
   }
 }

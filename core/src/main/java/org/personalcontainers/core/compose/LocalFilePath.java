@@ -13,17 +13,17 @@ import org.personalcontainers.core.spec.InvalidValueException;
  * The path of a file that is uploaded with a compose file: relative to its directory, absolute, or
  * below {@code ~}. Only the client opens it; the manager uses it as a key.
  */
-public record ComposeRelativePath(String value) implements Comparable<ComposeRelativePath> {
+public record LocalFilePath(String value) implements Comparable<LocalFilePath> {
   private static final int MAX_LENGTH = 1_000;
 
-  public ComposeRelativePath {
+  public LocalFilePath {
     if (value.isEmpty() || !value.equals(normalize(value))) {
       throw new InvalidValueException(
           "path " + quoted(value) + " is not normalized", "use a path such as conf/a.yml");
     }
   }
 
-  public static ComposeRelativePath of(String path) {
+  public static LocalFilePath of(String path) {
     if (path.length() > MAX_LENGTH) {
       throw new InvalidValueException(
           "path " + quoted(path) + " is too long", "use at most " + MAX_LENGTH + " characters");
@@ -33,7 +33,7 @@ public record ComposeRelativePath(String value) implements Comparable<ComposeRel
       throw new InvalidValueException(
           "path " + quoted(path) + " contains a control character", "rename the file");
     }
-    return new ComposeRelativePath(normalize(path));
+    return new LocalFilePath(normalize(path));
   }
 
   private static String normalize(String path) {
@@ -62,7 +62,7 @@ public record ComposeRelativePath(String value) implements Comparable<ComposeRel
   }
 
   @Override
-  public int compareTo(ComposeRelativePath other) {
+  public int compareTo(LocalFilePath other) {
     return value.compareTo(other.value);
   }
 
