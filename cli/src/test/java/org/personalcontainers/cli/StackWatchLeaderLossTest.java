@@ -25,7 +25,6 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.stack.MonitorPeriod;
 import org.personalcontainers.cli.stack.StackProgressWatcher;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.compose.ContentHash;
@@ -95,8 +94,7 @@ final class StackWatchLeaderLossTest {
     try (CliFixture fixture = CliFixture.of(follower, "manager.sock", directory)) {
       while (!staleResponses.isEmpty()) {
         assertEquals(
-            ExitCode.SUCCESS,
-            watch(fixture, "blog", watch -> watch.awaitRunning(content, StackList.State.RUNNING)));
+            ExitCode.SUCCESS, watch(fixture, "blog", watch -> watch.awaitRunning(content)));
       }
     }
   }
@@ -109,8 +107,7 @@ final class StackWatchLeaderLossTest {
     CliConsole console = new CliConsole(InputStream.nullInputStream(), out, out, environment);
     try (ApiClient client = new EndpointResolver(console).localManager()) {
       return action.apply(
-          new StackProgressWatcher(
-              client, console, OutputFormat.TABLE, new StackName(stack), MonitorPeriod.standard()));
+          new StackProgressWatcher(client, console, OutputFormat.TABLE, new StackName(stack)));
     }
   }
 }

@@ -90,15 +90,14 @@ final class TerminalTest {
     }
   }
 
-  /** The cluster does not check the health path, so it does not roll the app back. */
   @Test
-  void interruptedHealthCheckShowsRollbackCommand() throws Exception {
+  void interruptedDeploymentContinuesInTheCluster() throws Exception {
     ApiFixture apiFixture = ApiFixture.of("stack-runs");
-    CountDownLatch probed = new CountDownLatch(1);
+    CountDownLatch watched = new CountDownLatch(1);
     RequestHandler slow =
         request -> {
-          if (request.path().equals("/v1/nodes")) {
-            probed.countDown();
+          if (request.path().equals("/v1/stacks") && request.query().containsKey("hash")) {
+            watched.countDown();
             new CountDownLatch(1).await();
           }
           return apiFixture.api().handle(request);
@@ -106,10 +105,10 @@ final class TerminalTest {
     try (CliFixture fixture = CliFixture.of(slow, "manager.sock", directory)) {
       String command = "app deploy shop:1 --domain shop.example.org --health /healthz";
       TerminalSession session = TerminalSession.start(fixture, command);
-      probed.await();
+      watched.await();
       session.type("\u0003");
       session.awaitExit();
-      String expected = "To roll back, run: pcctl app rollback shop";
+      String expected = "The cluster continues in the background";
       assertTrue(session.output().contains(expected), session.output());
     }
   }

@@ -17,7 +17,6 @@ import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.cli.stack.MonitorPeriod;
 import org.personalcontainers.cli.stack.StackProgressWatcher;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -26,7 +25,6 @@ import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.SecretList;
 import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.SetSecretResult;
-import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
@@ -184,9 +182,8 @@ record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) 
    */
   private ExitCode watch(SetSecretResult.UpdatedStack updated) {
     try {
-      return new StackProgressWatcher(
-              client, console, OutputFormat.of(args), updated.stack(), MonitorPeriod.standard())
-          .awaitRunning(updated.content(), State.STARTING);
+      return new StackProgressWatcher(client, console, OutputFormat.of(args), updated.stack())
+          .awaitRunning(updated.content());
     } catch (CliException error) {
       console.error(updated.stack() + ": " + error.getMessage());
       return error.code();

@@ -153,11 +153,6 @@ public record ComposeInput(
                 : "; check the path"));
   }
 
-  /** Only an app has neither a directory nor a default name. */
-  boolean isApp() {
-    return directory.isEmpty() && defaultName.isEmpty();
-  }
-
   StackName name(Optional<String> explicitName) {
     String text =
         explicitName

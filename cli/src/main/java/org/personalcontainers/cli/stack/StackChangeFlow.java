@@ -23,10 +23,8 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.cert.StackUrls;
-import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
@@ -36,35 +34,14 @@ import picocli.CommandLine.ParseResult;
 /**
  * Runs a change of one stack: previews it, shows it, asks for confirmation if it removes something,
  * applies it and watches the result.
- *
- * @param app the app to check once it is running and to roll back if it is unhealthy; empty for
- *     other stacks
- * @param healthCheck the health check for the app
  */
 public record StackChangeFlow(
-    ApiClient client,
-    ParseResult args,
-    CliConsole console,
-    StackName name,
-    Goal goal,
-    Optional<ComposeFile> app,
-    AppHealthCheck healthCheck) {
+    ApiClient client, ParseResult args, CliConsole console, StackName name, Goal goal) {
   private static final String NO_CHANGES = "No changes: stack %s is up to date\n";
-
-  /** Creates the flow for a stack that is not an app. */
-  private StackChangeFlow(
-      ApiClient client, ParseResult args, CliConsole console, StackName name, Goal goal) {
-    this(client, args, console, name, goal, Optional.empty(), AppHealthCheck.DEFAULT);
-  }
 
   /** The state to wait for. */
   public enum Goal {
     RUNNING,
-    /**
-     * All containers have a health check, so swarm reports them as running only when they are
-     * healthy.
-     */
-    HEALTHY,
     STOPPED
   }
 
@@ -144,16 +121,7 @@ public record StackChangeFlow(
     }
     return CliOptions.isSet(args, CliOptions.NO_WAIT) || CliOptions.isSet(args, CliOptions.DRY_RUN)
         ? ExitCode.SUCCESS
-        : checkCurrent(preview);
-  }
-
-  /** The stack was not just changed, so it is not rolled back automatically. */
-  private ExitCode checkCurrent(DeployStackResult preview) {
-    ExitCode code = watch(preview, State.RUNNING);
-    Optional<String> problem = healthProblem(code, healthCheck.singleSuccess());
-    problem.ifPresent(
-        reason -> console.error(reason + "\nTo roll back, run: pcctl app rollback " + name));
-    return problem.isEmpty() ? code : ExitCode.FAILURE;
+        : watch(preview);
   }
 
   private void show(DeployStackResult change) {
@@ -169,66 +137,15 @@ public record StackChangeFlow(
     if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
       return ExitCode.SUCCESS;
     }
-    ExitCode code = watch(change, State.STARTING);
-    Optional<String> problem = healthProblem(code, healthCheck);
-    problem.ifPresent(reason -> rollBack(change, reason));
-    return problem.isEmpty() ? code : ExitCode.FAILURE;
+    return watch(change);
   }
 
-  /** Returns the problem of an app that is running but unhealthy. */
-  private Optional<String> healthProblem(ExitCode code, AppHealthCheck check) {
-    return app.filter(_ -> code == ExitCode.SUCCESS)
-        .flatMap(file -> healthProblem(file, check))
-        .map(
-            reason ->
-                reason
-                    + ": the app is running but unhealthy; to see its logs, run: pcctl app logs "
-                    + name);
-  }
-
-  private Optional<String> healthProblem(ComposeFile file, AppHealthCheck check) {
-    try (InterruptNotice _ = healthInterruptNotice()) {
-      check.findWarning(file, () -> IngressNodes.of(client)).ifPresent(console::warn);
-      return check.findProblem(file, () -> IngressNodes.of(client));
-    }
-  }
-
-  /** The cluster does not check the health of an app, so no rollback happens after an interrupt. */
-  private InterruptNotice healthInterruptNotice() {
-    String prefix =
-        "The app's health is no longer being checked. For its status, see pcctl app ls. To roll"
-            + " back, run: ";
-    return new InterruptNotice(
-        new ProgressDisplay(console, format()), prefix + "pcctl app rollback " + name);
-  }
-
-  private void rollBack(DeployStackResult from, String problem) {
-    console.error(problem);
-    try {
-      DeployStackResult previous = requestRollback(from);
-      console.err().println("Rolling back to the previous version");
-      watch(previous, State.STARTING);
-    } catch (CliException noPrevious) {
-      console.error(noPrevious);
-    }
-  }
-
-  private DeployStackResult requestRollback(DeployStackResult from) {
-    try (InterruptNotice _ = healthInterruptNotice()) {
-      return new RollbackRequest(client, console, name).send(from.content());
-    }
-  }
-
-  private ExitCode watch(DeployStackResult change, State initialState) {
+  private ExitCode watch(DeployStackResult change) {
+    StackProgressWatcher watcher = new StackProgressWatcher(client, console, format(), name);
     return switch (goal) {
-      case RUNNING -> watch(MonitorPeriod.standard()).awaitRunning(change.content(), initialState);
-      case HEALTHY -> watch(MonitorPeriod.none()).awaitRunning(change.content(), initialState);
-      case STOPPED -> watch(MonitorPeriod.standard()).awaitStopped(StackProgressWatcher.TIMEOUT);
+      case RUNNING -> watcher.awaitRunning(change.content());
+      case STOPPED -> watcher.awaitStopped(StackProgressWatcher.TIMEOUT);
     };
-  }
-
-  private StackProgressWatcher watch(MonitorPeriod monitorPeriod) {
-    return new StackProgressWatcher(client, console, format(), name, monitorPeriod);
   }
 
   /** Deploys the compose file under the given name. */
@@ -259,10 +176,7 @@ public record StackChangeFlow(
           SettingPrompts.promptForMissing(compose, values, stored, args, console);
       ValidatedStack stack = ValidatedStack.of(compose, resolved, stored.byName());
       AcmeEmailPrompt.prompt(name, client, args, console);
-      Goal goal = stack.file().hasHealthchecks() ? Goal.HEALTHY : Goal.RUNNING;
-      Optional<ComposeFile> app = Optional.of(stack.file()).filter(_ -> compose.isApp());
-      StackChangeFlow flow =
-          new StackChangeFlow(client, args, console, name, goal, app, AppHealthCheck.DEFAULT);
+      StackChangeFlow flow = new StackChangeFlow(client, args, console, name, Goal.RUNNING);
       ExitCode code = flow.execute(flow.deployRequest(stack), resetWarning, Optional.of(compose));
       boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
       if (code == ExitCode.SUCCESS && flow.format() == OutputFormat.TABLE && !dryRun) {

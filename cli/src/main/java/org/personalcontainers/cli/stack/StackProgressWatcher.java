@@ -1,7 +1,10 @@
 package org.personalcontainers.cli.stack;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.LongPoller;
 import org.personalcontainers.cli.change.ProgressDisplay;
@@ -10,6 +13,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
@@ -17,37 +21,47 @@ import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.HealthGate.Cause;
+import org.personalcontainers.core.compose.HealthGate.Problem;
 import org.personalcontainers.core.spec.StackName;
 
-/** Shows the progress of one stack until it is running or has failed. The watch is read-only. */
+/**
+ * Shows the progress of one stack until the leader reports the result of its health check. The
+ * watch is read-only.
+ */
 public final class StackProgressWatcher {
   /** Images can be large and networks slow. */
   static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  /**
-   * How long to wait for a failure reason. A node that did not get it from Docker in time checks
-   * again within ten seconds.
-   */
-  private static final Duration REASON_TIMEOUT = Duration.ofSeconds(15);
+  /** How long swarm gets to restart the tasks of a stack that passed its health check earlier. */
+  private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(15);
+
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
+
+  /** The states of a service that has all the tasks that swarm is asked to run. */
+  private static final Set<State> SETTLED = Set.of(State.RUNNING, State.MODIFIED, State.STOPPED);
+
+  private static final String ROLLED_BACK = "the update failed and was rolled back:";
 
   private final ApiClient client;
   private final CliConsole console;
+  private final OutputFormat format;
   private final ProgressDisplay progress;
   private final LongPoller<StackList> poller;
   private final StackName name;
-  private final MonitorPeriod monitorPeriod;
+
+  /** The warnings of an earlier deployment may be out of date, so they are not repeated. */
+  private boolean sawPending;
 
   public StackProgressWatcher(
-      ApiClient client,
-      CliConsole console,
-      OutputFormat format,
-      StackName name,
-      MonitorPeriod monitorPeriod) {
+      ApiClient client, CliConsole console, OutputFormat format, StackName name) {
     this.client = client;
     this.console = console;
     this.progress = new ProgressDisplay(console, format);
+    this.format = format;
     this.name = name;
-    this.monitorPeriod = monitorPeriod;
+
     this.poller =
         new LongPoller<>(client, ApiEndpoints.LIST_STACKS.call(), progress, resumeHint(name));
   }
@@ -57,15 +71,10 @@ public final class StackProgressWatcher {
         + name;
   }
 
-  /**
-   * Waits until the stack is running and stays up.
-   *
-   * @param initialState the state before the watch; a stack that was already running needs no
-   *     monitor period
-   */
-  public ExitCode awaitRunning(ContentHash content, State initialState) {
+  /** Waits until the deployment has passed its health check, has failed, or was rolled back. */
+  public ExitCode awaitRunning(ContentHash content) {
     try (InterruptNotice _ = new InterruptNotice(progress, resumeHint(name))) {
-      return follow(content, initialState);
+      return follow(content);
     }
   }
 
@@ -81,7 +90,7 @@ public final class StackProgressWatcher {
         if (remaining.isEmpty() && isConfirmed()) {
           return ExitCode.SUCCESS;
         }
-        remaining.ifPresent(stack -> progress.show(StackTables.progressLines(stack)));
+        remaining.ifPresent(stack -> progress.show(StackTables.progressLines(stack, true)));
       } while (System.nanoTime() < deadline);
       console.error("the stack has not stopped yet\n" + resumeHint(name));
       return ExitCode.PARTLY_DONE;
@@ -116,32 +125,52 @@ public final class StackProgressWatcher {
     return stacks.stacks().stream().filter(stack -> stack.name().equals(name)).findFirst();
   }
 
-  private ExitCode follow(ContentHash content, State initialState) {
+  private ExitCode follow(ContentHash content) {
     String hash = "";
-    State state = initialState;
-    long stateSinceNanos = System.nanoTime() - MonitorPeriod.INITIAL.toNanos();
+    State state = State.STARTING;
+    long stateSinceNanos = System.nanoTime();
     while (true) {
-      StackList reported = poller.next(hash, MonitorPeriod.INITIAL);
+      StackList reported = poller.next(hash, POLL_TIMEOUT);
       boolean updated = !reported.hash().equals(hash);
       hash = reported.hash();
       StackList.Stack stack =
           find(confirmWithLeader(reported, content)).orElseThrow(this::removedError);
-      checkNotReplaced(stack, content);
-      if (updated || console.isTerminal()) {
-        progress.show(StackTables.progressLines(stack));
+      Optional<HealthGate.Rollback> rollback =
+          stack
+              .health()
+              .flatMap(HealthGate::rollback)
+              .filter(found -> found.content().equals(content));
+      if (rollback.isPresent()) {
+        return followRollback(stack, rollback.get());
       }
-      State currentState = stack.state();
-      monitorPeriod.record(currentState, now());
-      if (currentState != state) {
-        state = currentState;
+      checkNotReplaced(stack, content);
+      sawPending |= status(stack) == HealthGate.Status.PENDING;
+      if (updated || console.isTerminal()) {
+        progress.show(StackTables.progressLines(stack, showsNote(stack)));
+      }
+      if (stack.state() != state) {
+        state = stack.state();
         stateSinceNanos = System.nanoTime();
       }
       Optional<ExitCode> result =
-          result(state, Duration.ofNanos(System.nanoTime() - stateSinceNanos), stack);
+          result(stack, Duration.ofNanos(System.nanoTime() - stateSinceNanos));
       if (result.isPresent()) {
         return result.get();
       }
     }
+  }
+
+  /** Reports the failure first, because the rollback can remove the failed tasks and their logs. */
+  private ExitCode followRollback(StackList.Stack stack, HealthGate.Rollback rollback) {
+    reportProblems(ROLLED_BACK, rollback.problems());
+    StackProgressWatcher restored = new StackProgressWatcher(client, console, format, name);
+    if (stack
+        .source()
+        .map(source -> restored.follow(source.content()))
+        .equals(Optional.of(ExitCode.SUCCESS))) {
+      console.err().println("Revision " + rollback.to() + " is running again");
+    }
+    return ExitCode.FAILURE;
   }
 
   /**
@@ -158,10 +187,6 @@ public final class StackProgressWatcher {
     return otherSource(stack, content).isEmpty()
         && stack.state() != State.STOPPED
         && stack.state() != State.UNMANAGED;
-  }
-
-  private static Duration now() {
-    return Duration.ofNanos(System.nanoTime());
   }
 
   private CliException removedError() {
@@ -181,58 +206,108 @@ public final class StackProgressWatcher {
     return stack.source().filter(source -> !source.content().equals(content));
   }
 
-  private Optional<ExitCode> result(State state, Duration elapsed, StackList.Stack stack) {
-    return switch (state) {
-      case RUNNING, MODIFIED ->
-          monitorPeriod.isPassed(elapsed) ? Optional.of(ExitCode.SUCCESS) : Optional.empty();
-      case ROLLED_BACK ->
-          hasFailureReason(stack) || elapsed.compareTo(REASON_TIMEOUT) >= 0
-              ? Optional.of(reportFailure(stack, "the update failed and was rolled back:"))
-              : Optional.empty();
-      case FAILED ->
-          monitorPeriod.hasFailedTooLong(now())
-              ? Optional.of(
-                  reportFailure(stack, "the stack failed to start, and swarm keeps retrying:"))
-              : Optional.empty();
-      case STARTING, REMOVING, UNKNOWN -> checkTimeout(elapsed, stack);
+  private static HealthGate.Status status(StackList.Stack stack) {
+    return stack.health().map(HealthGate::status).orElse(HealthGate.Status.PASSED);
+  }
+
+  /** Failures are printed as errors, and only a terminal can erase the note about the check. */
+  private boolean showsNote(StackList.Stack stack) {
+    return status(stack) != HealthGate.Status.FAILED
+        && stack.health().flatMap(HealthGate::rollback).isEmpty()
+        && (console.isTerminal() || !areServicesRunning(stack));
+  }
+
+  private Optional<ExitCode> result(StackList.Stack stack, Duration elapsed) {
+    List<Problem> problems = stack.health().map(HealthGate::problems).orElse(List.of());
+    return switch (stack.state()) {
       case STOPPED ->
           throw CliException.failed("stack " + name + " was stopped by another command");
       case UNMANAGED -> throw removedError();
+      case UNKNOWN -> checkTimeout(elapsed, stack);
+      default ->
+          switch (status(stack)) {
+            case PENDING -> checkTimeout(elapsed, stack);
+            case FAILED -> Optional.of(reportProblems(heading(stack), problems));
+            case PASSED -> resultAfterPass(stack, problems, elapsed);
+          };
     };
   }
 
-  private static boolean hasFailureReason(StackList.Stack stack) {
-    return stack.services().stream()
-        .filter(service -> service.state() == State.ROLLED_BACK)
-        .noneMatch(service -> service.note().isEmpty());
+  /** The stack may have passed long ago, so the state of its services decides. */
+  private Optional<ExitCode> resultAfterPass(
+      StackList.Stack stack, List<Problem> warnings, Duration elapsed) {
+    if (areServicesRunning(stack) && stack.state() != State.STARTING) {
+      warnings.stream().filter(_ -> sawPending).map(Problem::message).forEach(console::warn);
+      return Optional.of(ExitCode.SUCCESS);
+    }
+    boolean hasFailed =
+        stack.state() == State.ROLLED_BACK
+            || (stack.state() == State.FAILED && elapsed.compareTo(RESTART_TIMEOUT) >= 0);
+    return hasFailed
+        ? Optional.of(reportServices(heading(stack), stack))
+        : checkTimeout(elapsed, stack);
+  }
+
+  private static boolean areServicesRunning(StackList.Stack stack) {
+    return stack.services().stream().allMatch(service -> SETTLED.contains(service.state()));
+  }
+
+  private static String heading(StackList.Stack stack) {
+    if (stack.state() == State.ROLLED_BACK) {
+      return ROLLED_BACK;
+    }
+    boolean isUnhealthy =
+        stack.health().stream()
+            .flatMap(gate -> gate.problems().stream())
+            .anyMatch(problem -> problem.cause() == Cause.REQUEST_FAILED);
+    return isUnhealthy
+        ? "the stack is running but unhealthy:"
+        : "the stack failed to start, and swarm keeps retrying:";
   }
 
   private Optional<ExitCode> checkTimeout(Duration elapsed, StackList.Stack stack) {
     if (elapsed.compareTo(TIMEOUT) < 0) {
       return Optional.empty();
     }
-    reportFailure(stack, "the stack is not running yet:");
+    reportServices("the stack is not running yet:", stack);
     console.hint(resumeHint(name));
     return Optional.of(ExitCode.PARTLY_DONE);
   }
 
-  private ExitCode reportFailure(StackList.Stack stack, String heading) {
-    console.error(heading);
+  private ExitCode reportServices(String heading, StackList.Stack stack) {
+    List<Problem> problems = new ArrayList<>();
     if (!stack.note().isEmpty()) {
-      console.err().println("  " + stack.note());
+      problems.add(new Problem(Cause.TASKS_FAILED, Optional.empty(), stack.note()));
     }
-    FailedTaskLogs logs = FailedTaskLogs.of(client, name);
-    stack.services().stream()
-        .filter(service -> service.state() != State.RUNNING)
-        .forEach(
-            service -> {
-              console.err().println("  " + service.name() + ": " + reason(service));
-              logs.print(service.name(), console);
-            });
-    return ExitCode.FAILURE;
+    for (StackList.Service service : stack.services()) {
+      if (!SETTLED.contains(service.state())) {
+        problems.add(new Problem(Cause.TASKS_FAILED, Optional.of(service.name()), reason(service)));
+      }
+    }
+    return reportProblems(heading, problems);
   }
 
   private static String reason(StackList.Service service) {
     return service.note().isEmpty() ? StackTables.label(service.state()) : service.note();
+  }
+
+  private ExitCode reportProblems(String heading, List<Problem> problems) {
+    console.error(heading);
+    boolean hasFailedTasks =
+        problems.stream()
+            .anyMatch(
+                problem ->
+                    problem.cause() == Cause.TASKS_FAILED
+                        || problem.cause() == Cause.UPDATE_FAILED);
+    FailedTaskLogs logs =
+        hasFailedTasks ? FailedTaskLogs.of(client, name) : new FailedTaskLogs(List.of());
+    for (Problem problem : problems) {
+      console.err().println("  " + TerminalSanitizer.sanitize(problem.describe()));
+      problem.service().ifPresent(service -> logs.print(service, console));
+    }
+    if (problems.stream().anyMatch(problem -> problem.cause() == Cause.REQUEST_FAILED)) {
+      console.hint("To see the logs, run: pcctl stack logs " + name);
+    }
+    return ExitCode.FAILURE;
   }
 }

@@ -83,7 +83,7 @@ public final class StackTables {
   }
 
   /** Returns one progress line per service. */
-  static List<String> progressLines(StackList.Stack stack) {
+  static List<String> progressLines(StackList.Stack stack, boolean withNote) {
     List<String> lines = new ArrayList<>();
     for (StackList.Service service : stack.services()) {
       boolean hasReplicas = service.desired() > 0 || service.running() > 0;
@@ -91,7 +91,7 @@ public final class StackTables {
       String note = service.note().isEmpty() ? "" : "  " + service.note();
       lines.add(service.name() + "  " + label(service.state()) + count + note);
     }
-    if (!stack.note().isEmpty()) {
+    if (withNote && !stack.note().isEmpty()) {
       lines.add(stack.note());
     }
     return lines;

@@ -49,6 +49,10 @@ public enum EventType {
   STACK_ROLLED_BACK(INFO),
   STACK_SCALED(INFO),
   STACK_RESTARTED(INFO),
+  STACK_HEALTHY(INFO),
+  /** A deployment failed its health check and was not rolled back. */
+  STACK_UNHEALTHY(ERROR),
+  STACK_AUTO_ROLLED_BACK(WARNING),
   STACK_STARTED(INFO),
   STACK_STOPPED(INFO),
   STACK_REMOVED(INFO),

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.StackName;
 
@@ -22,6 +23,7 @@ public record StackList(String hash, List<Stack> stacks) {
    *
    * @param note why it is not running; empty if it is running or the reason is unknown
    * @param urls the HTTPS URLs of the revision that runs
+   * @param health the health check of the current deployment, if the stack is meant to run
    */
   public record Stack(
       StackName name,
@@ -29,16 +31,17 @@ public record StackList(String hash, List<Stack> stacks) {
       String note,
       Optional<Source> source,
       List<Service> services,
-      List<String> urls) {
+      List<String> urls,
+      Optional<HealthGate> health) {
     public Stack {
       services = List.copyOf(services);
       urls = List.copyOf(urls);
     }
 
-    /** For a stack without URLs. */
+    /** For a stack without URLs and without a health check. */
     public Stack(
         StackName name, State state, String note, Optional<Source> source, List<Service> services) {
-      this(name, state, note, source, services, List.of());
+      this(name, state, note, source, services, List.of(), Optional.empty());
     }
   }
 
@@ -54,11 +57,11 @@ public record StackList(String hash, List<Stack> stacks) {
     RUNNING,
     /** A service was scaled with Docker, so it does not run as deployed. */
     MODIFIED,
-    /** The deployment is in progress. */
+    /** The deployment or its health check is in progress. */
     STARTING,
-    /** Some containers fail to start, and swarm keeps retrying. */
+    /** Some containers fail to start and swarm keeps retrying, or the health check failed. */
     FAILED,
-    /** The update failed, and the previous version is still running. */
+    /** The update failed, and the previous version is running. */
     ROLLED_BACK,
     /** An operator removed it, and the removal is in progress. */
     REMOVING,

@@ -2,6 +2,7 @@ package org.personalcontainers.core.compose;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -55,6 +56,21 @@ public record ComposeFile(
   /** Returns whether every service defines a healthcheck. */
   public boolean hasHealthchecks() {
     return entries(document, "services").stream().allMatch(ComposeFile::hasHealthcheck);
+  }
+
+  /** Returns the scalar at the path below the service's {@code deploy} key. */
+  public Optional<String> deploySetting(ServiceName service, String... path) {
+    Optional<YamlNode> node = Optional.of(document);
+    for (String key :
+        Stream.concat(Stream.of("services", service.value(), "deploy"), Stream.of(path)).toList()) {
+      node =
+          node.flatMap(
+              parent ->
+                  parent instanceof YamlNode.Mapping mapping
+                      ? mapping.entry(key).map(YamlNode.Entry::value)
+                      : Optional.empty());
+    }
+    return node.map(ComposeFile::firstText);
   }
 
   private static boolean hasHealthcheck(YamlNode.Entry service) {

@@ -16,13 +16,15 @@ public sealed interface DesiredStack {
    * @param settings the hash of its settings in cluster.yml at deployment, if it had any
    * @param lastGoodRevision the last earlier revision that is known to have run; it is retained
    *     even if this one fails
+   * @param gate empty if an earlier version made the deployment, which counts as passed
    */
   record Running(
       ContentHash content,
       SortedMap<ServiceName, ContentHash> services,
       long since,
       Optional<ContentHash> settings,
-      Optional<Integer> lastGoodRevision)
+      Optional<Integer> lastGoodRevision,
+      Optional<HealthGate> gate)
       implements DesiredStack {
     public Running {
       services = SortedCopies.copy(services);
@@ -30,15 +32,29 @@ public sealed interface DesiredStack {
 
     /** For a stack without settings in cluster.yml and without an earlier revision. */
     public Running(ContentHash content, SortedMap<ServiceName, ContentHash> services, long since) {
-      this(content, services, since, Optional.empty(), Optional.empty());
+      this(content, services, since, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public Running withSettings(Optional<ContentHash> newSettings) {
-      return new Running(content, services, since, newSettings, lastGoodRevision);
+      return new Running(content, services, since, newSettings, lastGoodRevision, gate);
     }
 
     public Running withLastGoodRevision(Optional<Integer> revision) {
-      return new Running(content, services, since, settings, revision);
+      return new Running(content, services, since, settings, revision, gate);
+    }
+
+    public Running withGate(HealthGate newGate) {
+      return new Running(
+          content, services, since, settings, lastGoodRevision, Optional.of(newGate));
+    }
+
+    public boolean hasPassed() {
+      return gate.filter(found -> found.status() != HealthGate.Status.PASSED).isEmpty();
+    }
+
+    /** Returns the automatic rollback that restored this revision. */
+    public Optional<HealthGate.Rollback> rollback() {
+      return gate.flatMap(HealthGate::rollback);
     }
   }
 

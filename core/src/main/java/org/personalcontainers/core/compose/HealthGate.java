@@ -2,6 +2,7 @@ package org.personalcontainers.core.compose;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The state of the health check that the leader runs after each deployment of a stack.
@@ -55,6 +56,10 @@ public record HealthGate(
     /** Returns the message with the name of the service. */
     public String describe() {
       return service.map(name -> name + ": ").orElse("") + message;
+    }
+
+    public static String describe(List<Problem> problems) {
+      return problems.stream().map(Problem::describe).collect(Collectors.joining("; "));
     }
   }
 

@@ -174,6 +174,7 @@ record PackageDependencies(String root) {
               Set.of(
                   "manager.cluster",
                   "manager.encryption",
+                  "manager.events",
                   "manager.history",
                   "manager.planner",
                   "manager.reconciler",

@@ -200,11 +200,8 @@ class StacksOnNodesTest {
     assertTrue(result.err().contains("exited with code 3"), result.toString());
     assertTrue(result.err().contains("    | no database"), result.toString());
     awaitAllServe("three");
-    CommandResult status = RetryingCli.run(pi1, "pcctl", "cluster", "status");
-    assertTrue(status.out().contains("pcctl stack deploy FILE --name shop"), status.toString());
-    assertTrue(
-        status.out().contains("to keep the previous version, run: pcctl stack rollback shop"),
-        status.toString());
+    assertTrue(result.err().contains(" is running again"), result.toString());
+    awaitListedOnAllNodes("shop  Rolled back  1/1");
     CommandResult rollback = RetryingCli.run(pi1, "pcctl", "stack", "rollback", "shop");
     assertTrue(rollback.ok(), rollback.toString());
     awaitAllServe("three");

@@ -116,7 +116,8 @@ record StackEndpoints(
             reason.get(),
             stack.source(),
             stack.services(),
-            stack.urls())
+            stack.urls(),
+            stack.health())
         : stack;
   }
 

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.SetSecretResult;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.SecretName;
@@ -69,7 +70,15 @@ record SecretRollout(
                     resolvedStack.services(),
                     retention.observed().map(StackStatus::asOf).orElse(run.since()),
                     run.settings(),
-                    retention.lastRunRevision()));
+                    retention.lastRunRevision(),
+                    Optional.of(gate(run))));
+  }
+
+  /** The old value is gone, so only a deployment that was pending anyway can be rolled back. */
+  private static HealthGate gate(DesiredStack.Running run) {
+    return run.gate()
+        .filter(gate -> gate.status() == HealthGate.Status.PENDING && gate.rollback().isEmpty())
+        .orElseGet(() -> HealthGate.pending(Optional.empty()));
   }
 
   /** Returns the cluster state with the new desired state of the affected stacks. */

@@ -10,6 +10,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.certificates.AcmeGateway;
 import org.personalcontainers.manager.certificates.CertificateController;
+import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.RaftClusterAccess;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
@@ -24,6 +25,7 @@ import org.personalcontainers.manager.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.planner.Planner;
 import org.personalcontainers.manager.reconciler.Stopwatch;
+import org.personalcontainers.manager.stack.HealthGateController;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StateSchema;
@@ -40,6 +42,7 @@ final class ClusterRuntime implements AutoCloseable {
   private final PeerService peers;
   private final EventWriter eventWriter;
   private final CertificateController certificates;
+  private final HealthGateController healthGate;
 
   /**
    * The receivers of events, metrics and log lines.
@@ -118,6 +121,9 @@ final class ClusterRuntime implements AutoCloseable {
             cluster::lastPass,
             observers.eventLog(),
             observers.log());
+    this.healthGate =
+        HealthGateController.start(
+            new ApiContext(cluster, InstantSource.system(), observers.eventLog()), observers.log());
   }
 
   /** Returns the name of the Raft group. */
@@ -164,6 +170,7 @@ final class ClusterRuntime implements AutoCloseable {
 
   @Override
   public void close() {
+    healthGate.close();
     certificates.close();
     membership.close();
     eventWriter.close();

@@ -220,7 +220,7 @@ public record SpecStackDeployer(
           .map(
               resolved ->
                   StackStateLookup.desired(resolved, existing).withSettings(specSettings.content()))
-          .map(desired -> desired.withLastGoodRevision(retention.lastRunRevision(revision)))
+          .map(desired -> retention.withFallbacks(desired, revision))
           .map(desired -> new Deployment(retention.writes(revision), desired));
     } catch (ApiException needsOperator) {
       return Optional.empty();

@@ -12,6 +12,7 @@ import org.personalcontainers.core.api.StackHistory.Status;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.StackUrls;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
@@ -64,7 +65,10 @@ public record StackHistoryView(ApiContext context, StackName name) {
             .orElse(StackList.State.UNKNOWN);
     StackRevision current = updater.currentRevision().orElseThrow(updater::notManaged);
     Map<Integer, Status> statuses = new TreeMap<>();
-    statuses.put(current.number(), status(state));
+    boolean isRestored =
+        state == StackList.State.ROLLED_BACK
+            && updater.lookup().running().flatMap(DesiredStack.Running::rollback).isPresent();
+    statuses.put(current.number(), isRestored ? Status.RUNNING : status(state));
     updater.stillRunning().ifPresent(running -> statuses.put(running.number(), Status.RUNNING));
     return statuses;
   }

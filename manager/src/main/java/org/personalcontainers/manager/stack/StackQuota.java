@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.store.DocumentSet;
@@ -85,6 +86,7 @@ public record StackQuota(
           Stream.of(
                   current(stack, run.content()),
                   run.lastGoodRevision().stream(),
+                  run.gate().flatMap(HealthGate::fallback).stream(),
                   lastRun.apply(stack).stream())
               .flatMap(numbers -> numbers)
               .toList();

@@ -235,13 +235,10 @@ public record StackRepository(
    * and so are the latest versions that did not fail.
    *
    * @param failed the number of a revision that never worked, which is marked as rolled back
-   * @param lastRun the number of the revision that ran last, which is never evicted for its age
+   * @param kept the revisions that ran or were healthy last, which are never evicted for their age
    */
   public List<DocumentWrite> writes(
-      StackName stack,
-      StackRevision revision,
-      Optional<Integer> failed,
-      Optional<Integer> lastRun) {
+      StackName stack, StackRevision revision, Optional<Integer> failed, List<Integer> kept) {
     List<DocumentWrite> writes = new ArrayList<>();
     writes.add(revision.write(stack));
     List<StackRevision> versions = new ArrayList<>(List.of(revision));
@@ -257,7 +254,7 @@ public record StackRepository(
       if (isNewVersion) {
         versions.add(old);
       }
-      if (++count > MAX_REVISIONS && !isNewVersion && !number.equals(lastRun)) {
+      if (++count > MAX_REVISIONS && !isNewVersion && !kept.contains(old.number())) {
         delete(StackRevision.name(stack, old.number())).ifPresent(writes::add);
       } else if (hasJustFailed) {
         replace(stack, old.rolledBack("swarm rolled back the update")).ifPresent(writes::add);
@@ -266,7 +263,7 @@ public record StackRepository(
     return writes;
   }
 
-  private Optional<DocumentWrite> replace(StackName stack, StackRevision revision) {
+  Optional<DocumentWrite> replace(StackName stack, StackRevision revision) {
     return Optional.ofNullable(documents.get(StackRevision.name(stack, revision.number())))
         .map(old -> new DocumentWrite.Put(old.name(), old.revision(), revision.encode()));
   }

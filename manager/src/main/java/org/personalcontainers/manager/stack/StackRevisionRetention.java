@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -42,23 +43,55 @@ public record StackRevisionRetention(
    * same content is not needed.
    */
   public List<DocumentWrite> writes(StackRevision revision) {
-    Optional<Integer> lastRun = lastRunRevision();
+    List<Integer> kept =
+        Stream.concat(lastRunRevision().stream(), lastHealthyRevision().stream()).toList();
     StackRevision positioned = lastGoodRevision().map(revision::positionedAfter).orElse(revision);
     List<DocumentWrite> writes =
-        new ArrayList<>(repository.writes(name, positioned, failedRevision(), lastRun));
+        new ArrayList<>(repository.writes(name, positioned, failedRevision(), kept));
     writes.addAll(new VolumePins(repository.documents()).writes(name, revision.stack()));
     List<Integer> needed =
-        fallbacks(lastRun).stream()
+        fallbacks(kept).stream()
             .filter(
                 number -> repository.find(name, number).filter(revision::hasSameContent).isEmpty())
             .toList();
     return quota().withEvictions(writes, name, needed);
   }
 
+  /**
+   * Completes the desired state that deploys the revision. Its health check is pending. A rollback
+   * gets no fallback, so it is never rolled back itself.
+   */
+  public DesiredStack.Running withFallbacks(DesiredStack.Running desired, StackRevision next) {
+    Optional<Integer> fallback =
+        lastHealthyRevision()
+            .filter(_ -> next.rollbackPosition().isEmpty())
+            .filter(
+                number ->
+                    repository
+                        .find(name, number)
+                        .filter(old -> !old.hasSameContent(next))
+                        .isPresent());
+    return desired
+        .withLastGoodRevision(lastRunRevision(next))
+        .withGate(HealthGate.pending(fallback));
+  }
+
+  /**
+   * Returns the last revision that passed its health check. A restored revision passed it earlier.
+   */
+  private Optional<Integer> lastHealthyRevision() {
+    return desiredRunning()
+        .flatMap(
+            run ->
+                run.hasPassed() || run.rollback().isPresent()
+                    ? stillRunning().or(this::current).map(StackRevision::number)
+                    : run.gate().flatMap(HealthGate::fallback));
+  }
+
   /** Swarm rolls back to whatever is being deployed now, whether or not it has started. */
-  private List<Integer> fallbacks(Optional<Integer> lastRun) {
+  private List<Integer> fallbacks(List<Integer> kept) {
     Optional<StackRevision> inProgress = current().filter(_ -> isRollingOut());
-    return Stream.concat(lastRun.stream(), inProgress.map(StackRevision::number).stream()).toList();
+    return Stream.concat(kept.stream(), inProgress.map(StackRevision::number).stream()).toList();
   }
 
   private StackQuota quota() {

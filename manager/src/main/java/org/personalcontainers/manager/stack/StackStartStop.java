@@ -6,6 +6,7 @@ import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
@@ -77,7 +78,8 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
         .lookup()
         .desired(updater.resolveSecrets(stackRepository, revision))
         .withSettings(stopped.settings())
-        .withLastGoodRevision(Optional.of(revision.number()));
+        .withLastGoodRevision(Optional.of(revision.number()))
+        .withGate(HealthGate.pending(Optional.empty()));
   }
 
   private StackRevision revision(StackRepository stackRepository, ContentHash content) {

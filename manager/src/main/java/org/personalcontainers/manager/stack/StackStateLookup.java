@@ -164,7 +164,12 @@ public record StackStateLookup(ApiContext context, StackName name) {
     return switch (before) {
       case DesiredStack.Running run ->
           new DesiredStack.Running(
-              content, resolved.services(), run.since(), run.settings(), run.lastGoodRevision());
+              content,
+              resolved.services(),
+              run.since(),
+              run.settings(),
+              run.lastGoodRevision(),
+              run.gate());
       case DesiredStack.Stopped stopped -> new DesiredStack.Stopped(content, stopped.settings());
       case DesiredStack.Removed removed -> removed;
     };

@@ -167,13 +167,17 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
 
   /**
    * Skips restarts, and revisions that were already rolled back. If a rollback failed, returns the
-   * revision that is still running.
+   * revision that is still running. After an automatic rollback, returns the restored revision, so
+   * that a user who reacts to the same failure does not go back twice.
    */
   private Optional<StackRevision> rollbackTarget(StackRevisionRetention retention) {
     Optional<StackRevision> current = retention.current();
     boolean failed = hasDeployFailed(retention);
     int end = current.filter(_ -> !failed).map(StackRevision::position).orElse(Integer.MAX_VALUE);
+    boolean isRestored =
+        retention.desiredRunning().flatMap(DesiredStack.Running::rollback).isPresent();
     return stillRunning(retention)
+        .or(() -> current.filter(_ -> isRestored))
         .or(
             () ->
                 StackRepository.of(context).distinctRevisions(name).stream()
@@ -305,8 +309,11 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         .flatMap(content -> StackRepository.of(context).current(name, content));
   }
 
-  private static boolean isSame(DesiredStack.Running one, DesiredStack.Running other) {
-    return one.content().equals(other.content()) && one.settings().equals(other.settings());
+  /** Deploying a restored revision again is a change, because it clears the rollback. */
+  private static boolean isSame(DesiredStack.Running current, DesiredStack.Running next) {
+    return current.content().equals(next.content())
+        && current.settings().equals(next.settings())
+        && current.rollback().isEmpty();
   }
 
   public SpecStackSettings specSettings() {
@@ -341,9 +348,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return stackRepository.nextNumber(name) == revision.number() && same
         ? new Proposal.Accepted(
             state.withStacks(
-                lookup.with(
-                    state.stacks(),
-                    desired.withLastGoodRevision(retention.lastRunRevision(revision)))),
+                lookup.with(state.stacks(), retention.withFallbacks(desired, revision))),
             retention.writes(revision))
         : new Proposal.Rejected(
             "stack \"" + name + "\" or one of its secrets was changed concurrently");

@@ -17,6 +17,8 @@ import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.HealthGate.Problem;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -151,20 +153,13 @@ public record StackView(
 
   private StackList.Stack running(
       StackName name, DesiredStack.Running run, Optional<StackStatus> observed) {
-    SortedMap<ServiceName, ServiceStatus> existing =
-        observed.map(StackStatus::services).orElseGet(Collections::emptySortedMap);
-    TreeSet<ServiceName> names = new TreeSet<>(run.services().keySet());
-    names.addAll(existing.keySet());
-    List<StackList.Service> services =
-        names.stream()
-            .map(
-                service ->
-                    of(
-                        service,
-                        Optional.ofNullable(run.services().get(service)),
-                        Optional.ofNullable(existing.get(service)),
-                        run.since()))
-            .toList();
+    StackList.Stack stack = fromServices(name, run, observed);
+    return run.gate().map(gate -> withGate(stack, gate)).orElse(stack);
+  }
+
+  private StackList.Stack fromServices(
+      StackName name, DesiredStack.Running run, Optional<StackStatus> observed) {
+    List<StackList.Service> services = services(run, observed);
     State worst =
         services.stream().map(StackList.Service::state).max(BY_SEVERITY).orElse(State.STARTING);
     Optional<String> reason = worst == State.RUNNING ? Optional.empty() : deployError.apply(name);
@@ -216,7 +211,8 @@ public record StackView(
             : stack.note(),
         stack.source(),
         services,
-        StackUrls.of(file.file()));
+        StackUrls.of(file.file()),
+        stack.health());
   }
 
   /**
@@ -251,6 +247,54 @@ public record StackView(
         scale.map(ManualScale::deployed).orElse(0),
         scale.isPresent() ? State.MODIFIED : State.STOPPED,
         scale.map(ManualScale::describe).orElse("scaled to 0"));
+  }
+
+  /** A stack whose services run counts as running only if it has passed its health check. */
+  private static StackList.Stack withGate(StackList.Stack stack, HealthGate gate) {
+    State afterCheck =
+        switch (gate.status()) {
+          case PENDING -> State.STARTING;
+          case FAILED -> State.FAILED;
+          case PASSED -> gate.rollback().isPresent() ? State.ROLLED_BACK : State.RUNNING;
+        };
+    return new StackList.Stack(
+        stack.name(),
+        stack.state() == State.RUNNING ? afterCheck : stack.state(),
+        stack.note().isEmpty() ? note(stack.state(), gate) : stack.note(),
+        stack.source(),
+        stack.services(),
+        stack.urls(),
+        Optional.of(gate));
+  }
+
+  private static String note(State state, HealthGate gate) {
+    if (gate.status() == HealthGate.Status.FAILED) {
+      return Problem.describe(gate.problems());
+    }
+    boolean isChecking = state == State.RUNNING && gate.status() == HealthGate.Status.PENDING;
+    return gate.rollback()
+        .map(
+            rollback ->
+                "revision " + rollback.from() + " failed: " + Problem.describe(rollback.problems()))
+        .orElse(isChecking ? "checking health" : "");
+  }
+
+  /** Compares the observed services with the desired ones. */
+  static List<StackList.Service> services(
+      DesiredStack.Running run, Optional<StackStatus> observed) {
+    SortedMap<ServiceName, ServiceStatus> existing =
+        observed.map(StackStatus::services).orElseGet(Collections::emptySortedMap);
+    TreeSet<ServiceName> names = new TreeSet<>(run.services().keySet());
+    names.addAll(existing.keySet());
+    return names.stream()
+        .map(
+            service ->
+                of(
+                    service,
+                    Optional.ofNullable(run.services().get(service)),
+                    Optional.ofNullable(existing.get(service)),
+                    run.since()))
+        .toList();
   }
 
   private static final Comparator<State> BY_SEVERITY =

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
@@ -29,6 +30,7 @@ import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.ExternalResourceCheck;
+import org.personalcontainers.manager.stack.HealthGateController;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.FakeUsageSource;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -58,6 +60,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private volatile StackTaskLookup.Source tasks = (_, _) -> new StackTasks(List.of());
   private volatile DockerVolumeSource volumes = (_, _) -> new DockerVolumes(List.of());
   private volatile ExternalResourceCheck.Source resources = (_, _) -> List.of();
+  private volatile HealthGateController.Prober ingress = (_, _, _) -> OptionalInt.of(200);
   private volatile StackLogSource logs =
       (node, target) -> {
         throw new IOException("no log source configured");
@@ -74,6 +77,30 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             node -> usageSource(node.name()),
             Duration.ZERO,
             () -> now);
+    HealthGateController gate =
+        healthGate(
+            new HealthGateController.Timing(
+                Duration.ZERO,
+                Duration.ZERO,
+                Duration.ZERO,
+                Duration.ZERO,
+                Duration.ZERO,
+                Duration.ZERO));
+    cluster.setController(() -> gate.runPass(Duration.ZERO));
+  }
+
+  /** Returns a new controller. By default, the cluster runs one that decides without delay. */
+  public HealthGateController healthGate(HealthGateController.Timing timing) {
+    return new HealthGateController(
+        new ApiContext(cluster, () -> now, eventLog),
+        timing,
+        (node, host, path) -> ingress.status(node, host, path),
+        Runnable::run);
+  }
+
+  /** By default, the ingress returns 200. */
+  public void setIngress(HealthGateController.Prober prober) {
+    ingress = prober;
   }
 
   /** Loads a golden plan folder. The path also works from sibling modules. */

@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.SetSecretRequest;
@@ -68,6 +70,30 @@ public final class StackApiFixture {
     client = other.peer();
   }
 
+  /** Swarm reports this state for one service, and the last state for the others. */
+  public void observeService(
+      String name, String service, UnaryOperator<ServiceStatus.Builder> change) {
+    for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {
+      Fact<SwarmStatus> swarm =
+          status
+              .cluster()
+              .map(
+                  all -> {
+                    StackStatus stack =
+                        Objects.requireNonNull(
+                            all.stacks().ifKnown().orElseThrow().get(new StackName(name)));
+                    SortedMap<ServiceName, ServiceStatus> services =
+                        new TreeMap<>(stack.services());
+                    services.computeIfPresent(
+                        new ServiceName(service),
+                        (_, before) -> change.apply(before.toBuilder()).build());
+                    return all.withStack(new StackName(name), new StackStatus(services));
+                  });
+      cluster.observe(
+          status.node(), new Observation.Reachable(status.withCluster(swarm), List.of()));
+    }
+  }
+
   public FakeClusterAccess cluster() {
     return cluster;
   }
@@ -90,7 +116,7 @@ public final class StackApiFixture {
         "POST", "/v1/stacks/" + name, JsonCodec.of(DeployStackRequest.class).write(request));
   }
 
-  private void executePlan() throws InterruptedException {
+  public void executePlan() throws InterruptedException {
     cluster.awaitChange(cluster.changes(), Duration.ZERO);
   }
 

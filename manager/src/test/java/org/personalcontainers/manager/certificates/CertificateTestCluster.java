@@ -143,7 +143,7 @@ final class CertificateTestCluster {
     TreeMap<StackName, DesiredStack> desiredStacks = new TreeMap<>();
     desiredStacks.put(name, new DesiredStack.Running(stack.content(), new TreeMap<>(), 0));
     List<DocumentWrite> documents =
-        stackRepository.writes(name, revision, Optional.empty(), Optional.empty());
+        stackRepository.writes(name, revision, Optional.empty(), List.of());
     change(
         state ->
             new StateChangeRequest.Proposal.Accepted(state.withStacks(desiredStacks), documents));

@@ -65,6 +65,19 @@ public final class FakeClusterAccess implements ClusterAccess {
   private Optional<SortedSet<NodeName>> raftMembers = Optional.empty();
   private final AtomicReference<Runnable> beforeChange = new AtomicReference<>(() -> {});
 
+  private Controller controller = () -> {};
+
+  /** Work that the leader does in the background. */
+  @FunctionalInterface
+  public interface Controller {
+    void runPass() throws InterruptedException;
+  }
+
+  /** Runs the controller during each wait for a change, after the planned steps. */
+  public synchronized void setController(Controller next) {
+    controller = next;
+  }
+
   /** Loads a folder from manager/src/test/resources/plans. */
   public static FakeClusterAccess of(Path folder) {
     FakeClusterAccess cluster = new FakeClusterAccess();
@@ -297,6 +310,7 @@ public final class FakeClusterAccess implements ClusterAccess {
         && lastPass().stream().anyMatch(t -> !t.plan().steps().isEmpty())) {
       executePlan();
     }
+    controller.runPass();
     long end = System.nanoTime() + timeout.toNanos();
     for (long left = timeout.toMillis(); index == lastCount && left > 0; ) {
       wait(left);

@@ -1,4 +1,4 @@
-package org.personalcontainers.cli.stack;
+package org.personalcontainers.manager.stack;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
