@@ -3,10 +3,12 @@ package org.personalcontainers.core.compose.yaml;
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.personalcontainers.core.compose.yaml.ValueSchema.FixedKeys;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Ignored;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Rejected;
@@ -193,7 +195,22 @@ final class ComposeNormalizer {
     for (int i = 0; i < sequence.items().size(); i++) {
       normalize(path.item(i), items.item(), sequence.items().get(i)).ifPresent(normalized::add);
     }
-    return new YamlNode.Sequence(sequence.position(), normalized, sequence.extent());
+    return new YamlNode.Sequence(
+        sequence.position(),
+        ComposeSchema.COMMANDS.contains(path.last()) ? normalized : withoutDuplicates(normalized),
+        sequence.extent());
+  }
+
+  /** Docker rejects duplicates in most lists. The last one stays, because later entries win. */
+  private static List<YamlNode> withoutDuplicates(List<YamlNode> items) {
+    Set<String> seen = new HashSet<>();
+    List<YamlNode> unique = new ArrayList<>();
+    for (YamlNode item : items.reversed()) {
+      if (!(item instanceof YamlNode.Scalar scalar) || seen.add(scalar.text())) {
+        unique.add(item);
+      }
+    }
+    return unique.reversed();
   }
 
   private static Entry with(Entry entry, YamlNode value) {

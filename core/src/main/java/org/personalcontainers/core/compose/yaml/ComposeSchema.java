@@ -2,6 +2,7 @@ package org.personalcontainers.core.compose.yaml;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.personalcontainers.core.compose.yaml.ValueSchema.AnyKeys;
 import org.personalcontainers.core.compose.yaml.ValueSchema.AnyOf;
 import org.personalcontainers.core.compose.yaml.ValueSchema.FixedKeys;
@@ -11,6 +12,10 @@ import org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType;
 /** The schema of a swarm compose file (version 3.13), and the keys that are translated to it. */
 final class ComposeSchema {
   private static final String UNSUPPORTED = "swarm does not support it";
+
+  /** The keys whose list is one value, and not a set of independent entries. */
+  static final Set<String> COMMANDS = Set.of("command", "entrypoint", "test");
+
   static final ValueSchema TEXTS = new ListOf(ScalarType.TEXT);
   private static final ValueSchema TEXT_OR_TEXTS = anyOf(ScalarType.TEXT, TEXTS);
   private static final ValueSchema TEXT_BY_NAME = new AnyKeys(ScalarType.LABEL);

@@ -21,9 +21,6 @@ final class ExtendsResolver {
 
   private static final int MAX_CHAIN = 10;
 
-  /** Lists that are replaced. All other lists are appended to. */
-  private static final Set<String> COMMANDS = Set.of("command", "entrypoint", "test");
-
   /** Keys that take a mapping or a list of NAME=VALUE. */
   private static final Set<String> ASSIGNMENTS =
       Set.of("environment", "labels", "sysctls", "extra_hosts");
@@ -113,7 +110,7 @@ final class ExtendsResolver {
         && asMapping(key, own) instanceof YamlNode.Mapping second) {
       return merge(first, second);
     }
-    if (COMMANDS.contains(key)
+    if (ComposeSchema.COMMANDS.contains(key)
         || !(asList(key, inherited) instanceof YamlNode.Sequence first)
         || !(asList(key, own) instanceof YamlNode.Sequence second)) {
       return own;

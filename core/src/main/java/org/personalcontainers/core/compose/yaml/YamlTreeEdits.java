@@ -153,6 +153,7 @@ final class YamlTreeEdits {
     if (list.isPresent() && list.get() instanceof YamlNode.Sequence existing) {
       items.addAll(existing.items());
     }
+    items.removeIf(item -> item instanceof YamlNode.Scalar scalar && scalar.text().equals(text));
     items.add(text(mapping.position(), text));
     return with(mapping, key, new YamlNode.Sequence(mapping.position(), items, Extent.COMPLETE));
   }
