@@ -54,7 +54,7 @@ final class UnhealthyAppTest extends ShopStackFixture {
     assertContains("Revision 1 is running again\n", result.err());
     String list = fixture.run("app", "ls").out();
     assertContains("Rolled back", list);
-    assertContains("shop:1", list);
+    assertTrue(runsFirstImage());
     assertContains("revision 2 failed: app: https://shop.example.org/healthz returns 502", list);
     String history = fixture.run("app", "history", "shop").out();
     assertEquals(1, history.lines().filter(line -> line.contains("Rolled back")).count(), history);

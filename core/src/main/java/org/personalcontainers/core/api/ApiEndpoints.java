@@ -12,7 +12,6 @@ import static org.personalcontainers.core.api.ApiParameters.EVENT_SUBJECT;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_TYPE;
 import static org.personalcontainers.core.api.ApiParameters.EXEC_SESSION;
 import static org.personalcontainers.core.api.ApiParameters.FINGERPRINT;
-import static org.personalcontainers.core.api.ApiParameters.FROM_CONTENT;
 import static org.personalcontainers.core.api.ApiParameters.HASH;
 import static org.personalcontainers.core.api.ApiParameters.JOIN_KEY;
 import static org.personalcontainers.core.api.ApiParameters.LEADER_ONLY;
@@ -331,7 +330,7 @@ public final class ApiEndpoints {
   public static final ApiEndpoint<NoBody, DeployStackResult> ROLLBACK_STACK =
       declare("POST", "/v1/stacks/{stack}/rollback", "Redeploy the previous revision of a stack")
           .role(DEPLOYER)
-          .parameters(STACK, STACK_REVISION, FROM_CONTENT, DRY_RUN)
+          .parameters(STACK, STACK_REVISION, DRY_RUN)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<ScaleStackRequest, DeployStackResult> SCALE_STACK =
       declare("POST", "/v1/stacks/{stack}/scale", "Set the number of replicas of services")

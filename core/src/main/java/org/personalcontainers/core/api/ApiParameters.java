@@ -1,7 +1,6 @@
 package org.personalcontainers.core.api;
 
 import org.personalcontainers.core.cert.CertificateDomain;
-import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.ledger.ApprovalId;
@@ -105,9 +104,6 @@ public final class ApiParameters {
           "leader_only",
           Boolean.class,
           "Return 503 instead of observations that were cached from a previous leader");
-  public static final ApiParameter<ContentHash> FROM_CONTENT =
-      new ApiParameter<>(
-          "from", ContentHash.class, "Roll back only if this is still the stack's desired content");
   public static final ApiParameter<Boolean> NAMED_VOLUMES =
       new ApiParameter<>(
           "named", Boolean.class, "Also list the named Docker volumes of all nodes, with sizes");

@@ -108,7 +108,6 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     if (lookup.currentContent().isEmpty()) {
       throw notFound();
     }
-    checkExpectedContent(apiRequest);
     StackRevisionRetention retention = StackRevisionRetention.of(context, context.state(), name);
     StackRevision target =
         apiRequest
@@ -151,18 +150,6 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                                 .map(stored -> String.valueOf(stored.number()))
                                 .collect(Collectors.joining(", "))),
                     "to list revisions, run: pcctl stack history " + name));
-  }
-
-  /** An automatic rollback must undo only the client's own deployment. */
-  private void checkExpectedContent(RequestContext apiRequest) {
-    Optional<String> from = apiRequest.query(ApiParameters.FROM_CONTENT).map(ContentHash::value);
-    if (from.isPresent() && !from.equals(lookup.currentContent().map(ContentHash::value))) {
-      throw ApiException.conflict(
-          "stack \""
-              + name
-              + "\" was not rolled back because it has been deployed again in the meantime",
-          "to check the stack, run: pcctl stack ps " + name);
-    }
   }
 
   /**

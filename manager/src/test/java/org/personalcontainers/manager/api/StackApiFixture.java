@@ -232,13 +232,6 @@ public final class StackApiFixture {
     assertEquals(200, call("POST", "/v1/stacks/" + name + "/rollback", new byte[0]).status());
   }
 
-  /** Rolls back a stack only if the given state is still the desired one. */
-  public ServerResponse rollBackFrom(String name, DesiredStack.Running desired)
-      throws InterruptedException {
-    RequestTarget target = RequestTarget.of("/v1/stacks/" + name + "/rollback");
-    return call("POST", target.with("from", desired.content().value()), new byte[0]);
-  }
-
   public void failDeploySteps(String name) {
     cluster.setDeployError(new StackName(name), "one of its networks is missing");
   }

@@ -1,7 +1,9 @@
 package org.personalcontainers.manager.stack;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -32,6 +34,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.stack.HealthGateController.Timing;
 import org.personalcontainers.manager.store.MemberId;
 
@@ -291,12 +294,26 @@ class HealthGateTest {
     assertGate(Status.PENDING, 1);
   }
 
+  @Test
+  void doesNotRollBackRevisionThatReplacedTheFailedOne() throws InterruptedException {
+    deployHealthy(1);
+    deploy(2);
+    crash("web");
+    advance(30);
+    fixture.cluster().beforeNextChange(() -> assertDoesNotThrow(() -> deploy(3)));
+
+    assertThrows(ApiException.class, () -> advance(1));
+
+    assertGate(Status.PENDING, 3);
+    assertEquals(List.of(), repository().rolledBack(SHOP));
+  }
+
   /** These revisions exceed the history, and none of them is a safe target. */
   @Test
   void skipsRevisionsThatNeverPassed() throws InterruptedException {
     deployHealthy(1);
     respond(503);
-    for (int version = 2; version <= 8; version++) {
+    for (int version = 2; version <= 14; version++) {
       deploy(version);
     }
     advance(33);

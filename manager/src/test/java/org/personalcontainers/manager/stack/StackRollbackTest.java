@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.manager.api.StackApiFixture;
 
 /** A rollback returns to a revision that worked. */
@@ -118,18 +117,6 @@ class StackRollbackTest {
     fixture.observeRollout("shop");
     deployAndStart("three");
     assertRollsBackTo("one");
-  }
-
-  @Test
-  void rejectsRollbackFromReplacedRevision() throws InterruptedException {
-    deployAndStart("one");
-    deployAndStart("two");
-    DesiredStack.Running second = fixture.desired("shop");
-    deployAndStart("three");
-    assertEquals(409, fixture.rollBackFrom("shop", second).status());
-    assertEquals(200, fixture.rollBackFrom("shop", fixture.desired("shop")).status());
-    String newest = fixture.storedRevisions("shop").getFirst();
-    assertTrue(newest.contains("shop:two"), newest);
   }
 
   /** A later rollback could not be attributed to the right revision. */
