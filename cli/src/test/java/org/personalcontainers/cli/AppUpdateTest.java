@@ -60,6 +60,15 @@ final class AppUpdateTest extends ShopStackFixture {
   }
 
   @Test
+  void keepsScaleAndRestart() {
+    succeed("app deploy shop:1 --internal --replicas 2");
+    assertEquals(
+        List.of("~ deploy.replicas: 2 -> 3"), changes(succeed("app scale shop 3 --no-wait")));
+    assertEquals(List.of(), changes(succeed("app restart shop --no-wait")));
+    assertEquals(List.of("+ environment.A: a"), changes(succeed(UPDATE + " -e A=a")));
+  }
+
+  @Test
   void secretVariableStaysSecretWhenItChanges() throws IOException {
     succeed(DEPLOY + " --env-file " + file("shop.env", "URL=swordfish\n"));
     String json = succeed(UPDATE + " -e URL=tuna --dry-run --output json");

@@ -31,7 +31,10 @@ public record ServiceFieldDiff(Version before, Version after) {
 
   /** Labels that the cluster manages. */
   private static final Set<String> INTERNAL_FIELDS =
-      Set.of("deploy.labels." + ServiceHashLabel.NAME, "labels." + RenderedServices.RESTART_LABEL);
+      Set.of(
+          "deploy.labels." + ServiceHashLabel.NAME,
+          "deploy.labels." + NamedVolumes.NODE_LABEL,
+          "labels." + RenderedServices.RESTART_LABEL);
 
   /** One version of a stack. */
   public static final class Version {
