@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
@@ -35,25 +33,7 @@ public final class AppComposeFile {
    */
   private static final String STOP_FIRST = "      update_config: {order: stop-first}";
 
-  /** Matches the start of every generated file. */
-  private static final Pattern IMAGE =
-      Pattern.compile("(services:\n  " + SERVICE + ":\n    image: )([^\n]*)");
-
   private AppComposeFile() {}
-
-  /** Returns the file with another image, or empty if this class did not generate the file. */
-  public static Optional<String> withImage(String image, String file) {
-    Matcher line = IMAGE.matcher(file);
-    return line.lookingAt()
-        ? Optional.of(line.group(1) + escape(image) + file.substring(line.end()))
-        : Optional.empty();
-  }
-
-  /** Returns the image of a generated file. */
-  public static Optional<String> image(String file) {
-    Matcher line = IMAGE.matcher(file);
-    return line.lookingAt() ? Optional.of(line.group(2).replace("\"", "")) : Optional.empty();
-  }
 
   /** Returns the app that a generated file describes, or empty if the file describes no app. */
   public static Optional<AppSpec> parse(StackName name, String file) {
