@@ -41,6 +41,7 @@ import org.personalcontainers.agent.jobs.RevokedKeysFile;
 import org.personalcontainers.agent.jobs.StepRunner;
 import org.personalcontainers.agent.logs.LogEndpoint;
 import org.personalcontainers.agent.server.AgentAuthorizer;
+import org.personalcontainers.agent.server.AgentAuthorizer.Permission;
 import org.personalcontainers.agent.server.AgentInfo;
 import org.personalcontainers.agent.server.AgentMetrics;
 import org.personalcontainers.agent.server.AgentRouter;
@@ -307,72 +308,53 @@ final class Agent implements AutoCloseable {
     ManagerMembershipProxy membership = new ManagerMembershipProxy(manager, paths.managerSocket());
     ExecEndpoint exec = new ExecEndpoint(paths.dockerSocket());
     return new AgentRouter(authorizer)
-        .route(AgentAuthorizer.Permission.EXECUTE, "POST /v1/exec", exec::start)
-        .route(AgentAuthorizer.Permission.EXECUTE, "POST /v1/exec/input", exec::input)
-        .route(AgentAuthorizer.Permission.OBSERVE, "GET /v1/node", request -> agentInfo())
+        .route(Permission.EXECUTE, "POST /v1/exec", exec::start)
+        .route(Permission.EXECUTE, "POST /v1/exec/input", exec::input)
+        .route(Permission.OBSERVE, "GET /v1/node", request -> agentInfo())
         .route(
-            AgentAuthorizer.Permission.OBSERVE,
+            Permission.OBSERVE,
             "GET /v1/observation",
             new ObservationEndpoint(fenceStore, poller, revokedKeys, authorizer))
         .route(
-            AgentAuthorizer.Permission.OBSERVE,
+            Permission.OBSERVE,
             "GET /v1/logs",
             new LogEndpoint(paths.dockerSocket(), largeResponseLock))
         .route(
-            AgentAuthorizer.Permission.OBSERVE,
+            Permission.OBSERVE,
             "GET /v1/tasks",
             new StackTaskEndpoint(paths.dockerSocket(), largeResponseLock))
         .route(
-            AgentAuthorizer.Permission.OBSERVE,
+            Permission.OBSERVE,
             "GET /v1/usage",
             new UsageEndpoint(paths.root(), paths.dockerSocket()))
         .route(
-            AgentAuthorizer.Permission.OBSERVE,
+            Permission.OBSERVE,
             "GET /v1/docker-volumes",
             new DockerVolumeEndpoint(new DockerVolumeReader(paths.dockerSocket())))
         .route(
-            AgentAuthorizer.Permission.OBSERVE,
+            Permission.OBSERVE,
             "GET /v1/resources",
             new SwarmResourceEndpoint(paths.dockerSocket(), largeResponseLock))
         .route(
-            AgentAuthorizer.Permission.ROUTES,
+            Permission.ROUTES,
             "GET /v1/routes",
             RoutingSnapshotEndpoint.forDaemon(paths.dockerSocket(), largeResponseLock))
+        .route(Permission.EXECUTE, "POST /v1/steps", new StepEndpoint(jobs, clock, STEP_TIMEOUT))
+        .route(Permission.EXECUTE, "POST /v1/uploads", uploads)
+        .route(Permission.EXECUTE, "GET /v1/join-token", new JoinTokenEndpoint(docker))
+        .route(Permission.EXECUTE, "POST " + RegistryRequest.PATH, this::registry)
+        .route(Permission.METRICS, "GET /metrics", new AgentMetrics(recorder, jobs, poller))
+        .route(Permission.OBSERVE, "GET /v1/join-requests", joinService::handleOperatorRequest)
+        .route(Permission.BOOTSTRAP, "POST /v1/manager", manager)
         .route(
-            AgentAuthorizer.Permission.EXECUTE,
-            "POST /v1/steps",
-            new StepEndpoint(jobs, clock, STEP_TIMEOUT))
-        .route(AgentAuthorizer.Permission.EXECUTE, "POST /v1/uploads", uploads)
+            Permission.EXECUTE, "POST /v1/membership", new FenceCheckFilter(fenceStore, membership))
         .route(
-            AgentAuthorizer.Permission.EXECUTE, "GET /v1/join-token", new JoinTokenEndpoint(docker))
-        .route(AgentAuthorizer.Permission.EXECUTE, "POST " + RegistryRequest.PATH, this::registry)
-        .route(
-            AgentAuthorizer.Permission.METRICS,
-            "GET /metrics",
-            new AgentMetrics(recorder, jobs, poller))
-        .route(
-            AgentAuthorizer.Permission.OBSERVE,
-            "GET /v1/join-requests",
-            joinService::handleOperatorRequest)
-        .route(AgentAuthorizer.Permission.BOOTSTRAP, "POST /v1/manager", manager)
-        .route(
-            AgentAuthorizer.Permission.EXECUTE,
-            "POST /v1/membership",
-            new FenceCheckFilter(fenceStore, membership))
-        .route(
-            AgentAuthorizer.Permission.EXECUTE,
+            Permission.EXECUTE,
             "DELETE /v1/membership",
             new FenceCheckFilter(fenceStore, request -> manager.stop()))
-        .route(
-            AgentAuthorizer.Permission.ADMIT,
-            "GET /v1/bootstrap-candidates",
-            joinService::handleManagerRequest)
-        .route(
-            AgentAuthorizer.Permission.ADMIT, "POST /v1/claims", joinService::handleManagerRequest)
-        .route(
-            AgentAuthorizer.Permission.ADMIT,
-            "POST /v1/admissions",
-            joinService::handleManagerRequest);
+        .route(Permission.ADMIT, "GET /v1/bootstrap-candidates", joinService::handleManagerRequest)
+        .route(Permission.ADMIT, "POST /v1/claims", joinService::handleManagerRequest)
+        .route(Permission.ADMIT, "POST /v1/admissions", joinService::handleManagerRequest);
   }
 
   private ServerResponse registry(ServerRequest request) {

@@ -5,18 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.manager.registry.ImageUpdateController;
 import org.personalcontainers.manager.registry.RegistryController;
 import org.personalcontainers.manager.registry.RegistryLoginRecord;
 
@@ -79,6 +83,48 @@ final class RegistryTest extends ShopStackFixture {
     fixture.with(CliResult.HIDDEN, PASSWORD);
     assertEquals(ExitCode.SUCCESS, fixture.atTerminal("anna\n", "registry", "login").code());
     assertEquals("anna", stored().getFirst().username());
+  }
+
+  @Test
+  void appUpdateWithoutArgumentsDeploysNewestImageAndKeepsPolicy() {
+    fixture.run("app", "deploy", "shop:1.0.0", "--internal", "--auto-update", "patch");
+    ImageReference newest = new ImageReference("shop:1.0.1@sha256:" + "a".repeat(64));
+    fixture.apiFixture().setRegistryGateway((_, _) -> new RegistryResponse.Latest(newest));
+
+    CliResult updated = fixture.run("app", "update", "shop");
+    assertEquals(ExitCode.SUCCESS, updated.code(), updated.err());
+    assertTrue(fixture.run("app", "update", "shop").out().startsWith("No changes"));
+    String file = fixture.run("app", "update", "shop", "--show").out();
+    assertTrue(file.contains(newest.value()) && file.contains("auto-update: patch"), file);
+    assertFalse(
+        fixture
+            .run("app", "update", "shop", "--auto-update", "off", "--show")
+            .out()
+            .contains("auto-update"));
+  }
+
+  @Test
+  void listsShowAvailableUpdate() throws InterruptedException {
+    fixture.run("app", "deploy", "shop:1.0.0", "--internal", "--auto-update", "notify");
+    var newest =
+        new RegistryResponse.Latest(new ImageReference("shop:1.1.0@sha256:" + "a".repeat(64)));
+    var controller =
+        new ImageUpdateController(fixture.apiFixture().context(), (_, _) -> newest, new Random(1));
+    controller.runPass();
+    fixture.apiFixture().advanceClock(Duration.ofMinutes(1));
+    controller.runPass();
+    for (String group : List.of("stack", "app")) {
+      String list = fixture.run(group, "ls").out();
+      assertTrue(list.contains("update available: shop:1.1.0@sha256:aaaaaaaaaaaa\n"), list);
+    }
+  }
+
+  @Test
+  void rejectsInvalidPolicyWithItsLine() throws IOException {
+    String text = "services:\n  web:\n    image: shop:1\n    deploy:\n      labels: [%s=major]\n";
+    String error =
+        fixture.run("stack", "check", file("shop.yml", text.replace("%s", AutoUpdate.LABEL))).err();
+    assertTrue(error.contains("shop.yml:5:") && error.contains("invalid update policy"), error);
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.personalcontainers.agent.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.DockerClient;
 import java.nio.file.Path;
@@ -372,6 +373,13 @@ public final class DockerEngine implements DockerDaemon {
     return switch (request) {
       case RegistryRequest.Login(var credential) -> registry.login(credential, REGISTRY_TIMEOUT);
       case RegistryRequest.ApplyCredentials(var all) -> new ServiceCredentials(all).apply(api);
+      case RegistryRequest.FindLatest find ->
+          RegistryClient.findLatest(
+              find,
+              root,
+              infoCache.get() instanceof DockerApiResponse.Ok(JsonNode info)
+                  ? info
+                  : MissingNode.getInstance());
       case RegistryRequest.Inspect(var image, var credential) ->
           registry.inspect(image.value(), credential, REGISTRY_TIMEOUT);
     };

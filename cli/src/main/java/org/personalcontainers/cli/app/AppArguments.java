@@ -23,6 +23,8 @@ import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.image.AutoUpdate;
+import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
@@ -86,7 +88,25 @@ final class AppArguments {
                     app.mounts(), AppOptions.VOLUME_RM, mounts(), mount -> mount.target().value()),
                 new AppSpec.Limits(
                     limit(AppOptions.MEMORY, app.limits().memory()),
-                    limit(AppOptions.CPUS, app.limits().cpus()))));
+                    limit(AppOptions.CPUS, app.limits().cpus())),
+                autoUpdate(app.autoUpdate())));
+  }
+
+  private Optional<AutoUpdate> autoUpdate(Optional<AutoUpdate> current) {
+    Optional<UpdatePolicy> policy =
+        value(AppOptions.AUTO_UPDATE)
+            .or(() -> current.map(settings -> settings.policy().label()))
+            .filter(text -> !text.equals("off"))
+            .map(text -> parse(AppOptions.AUTO_UPDATE, text, UpdatePolicy::parse));
+    Optional<String> interval = value(AppOptions.AUTO_UPDATE_INTERVAL);
+    interval.ifPresent(
+        text -> parse(AppOptions.AUTO_UPDATE_INTERVAL, text, AutoUpdate::parseInterval));
+    if (policy.isEmpty() && interval.isPresent()) {
+      throw CliException.invalidInput(
+          AppOptions.AUTO_UPDATE_INTERVAL + " requires " + AppOptions.AUTO_UPDATE);
+    }
+    return policy.map(
+        chosen -> new AutoUpdate(chosen, interval.or(() -> current.flatMap(AutoUpdate::interval))));
   }
 
   /**

@@ -45,8 +45,7 @@ final class AppListCommand implements CliCommand {
     JsonCodec<StackList> codec = JsonCodec.of(StackList.class);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       StackList all = client.send(ApiEndpoints.LIST_STACKS);
-      StackList apps =
-          new StackList(all.hash(), all.stacks().stream().filter(StackTables::isApp).toList());
+      StackList apps = all.filter(StackTables::isApp);
       new ResponseOutput<>(codec, apps, List.of(table(apps)))
           .print(console.out(), OutputFormat.of(args));
       return ExitCode.SUCCESS;
@@ -65,7 +64,7 @@ final class AppListCommand implements CliCommand {
               service.map(found -> found.running() + "/" + found.desired()).orElse(""),
               service.map(found -> StackTables.shortImage(found.image())).orElse(""),
               String.join(", ", app.urls()),
-              note(app)));
+              note(app).isEmpty() ? StackTables.updates(apps, app.name()) : note(app)));
     }
     return new TextTable(rows);
   }

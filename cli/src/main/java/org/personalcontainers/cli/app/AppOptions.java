@@ -2,6 +2,7 @@ package org.personalcontainers.cli.app;
 
 import org.personalcontainers.cli.command.CliOptions;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The options of {@code pcctl app deploy} and {@code pcctl app update}. They are separate from
@@ -24,6 +25,8 @@ final class AppOptions {
   static final String SHOW = "--show";
   static final String MEMORY = "--memory";
   static final String CPUS = "--cpus";
+  static final String AUTO_UPDATE = "--auto-update";
+  static final String AUTO_UPDATE_INTERVAL = "--auto-update-interval";
   static final String HSTS = "--hsts";
   static final String DOMAIN_RM = "--domain-rm";
   static final String ENV_RM = "--env-rm";
@@ -47,6 +50,12 @@ final class AppOptions {
                 "TARGET", "Remove the mount at this container path; its data is kept", VOLUME_RM))
         .addOption(
             CliOptions.repeatable("USER", "Remove a user that was set with --auth", AUTH_RM));
+  }
+
+  /** Returns whether the command line has any of the options of {@code app update}. */
+  static boolean hasUpdateOption(ParseResult args) {
+    return addUpdateOptions(CommandSpec.create()).optionsMap().keySet().stream()
+        .anyMatch(args::hasMatchedOption);
   }
 
   private static CommandSpec addShared(CommandSpec spec) {
@@ -77,6 +86,14 @@ final class AppOptions {
                 "Require basic authentication and prompt for the password; also accepts"
                     + " USER:@PASSWORD_FILE, an htpasswd line or @HTPASSWD_FILE",
                 AUTH))
+        .addOption(
+            CliOptions.value(
+                "POLICY",
+                "Update the image automatically: digest, patch, minor, notify or off",
+                AUTO_UPDATE))
+        .addOption(
+            CliOptions.value(
+                "TIME", "Time between update checks (default: 15m)", AUTO_UPDATE_INTERVAL))
         .addOption(CliOptions.flag("Remove authentication that was set with --auth", OPEN))
         .addOption(CliOptions.flag("Do not send the HSTS header", NO_HSTS))
         .addOption(CliOptions.flag("Print the generated compose file without deploying it", SHOW));

@@ -7,6 +7,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.stack.StackChangeFlow;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.spec.StackName;
@@ -35,11 +36,16 @@ final class AppUpdateCommand implements CliCommand {
                 "Changes only what you name. All other settings are kept, including secret values."
                     + " If the update fails, it is rolled back and the reason is shown.",
                 "",
+                "With only APP, deploys the newest digest of its tag, or the newest version that"
+                    + " its --auto-update policy accepts.",
+                "",
                 "--domain, --env, --volume and --auth add a value or replace the one with the same"
                     + " name or target. To remove a value, use the option that ends in -rm. To"
                     + " remove --route or --health, pass an empty value."),
             List.of(
+                "pcctl app update podinfo",
                 "pcctl app update podinfo :6.9.3",
+                "pcctl app update podinfo --auto-update patch",
                 "pcctl app update podinfo --replicas 2 --memory 256M",
                 "pcctl app update podinfo -e LOG_LEVEL=debug --env-rm DEBUG",
                 "pcctl app update podinfo --domain new.example.org --domain-rm old.example.org",
@@ -56,6 +62,10 @@ final class AppUpdateCommand implements CliCommand {
     StackName name = StackChangeFlow.parseName(args.matchedPositionalValue(0, ""));
     AppArguments arguments = new AppArguments(args);
     AppSpec current = DeployedApp.fetch(name, args, console).require();
+    if (!args.hasMatchedPositional(1) && !AppOptions.hasUpdateOption(args)) {
+      return StackChangeFlow.runNamed(
+          args, console, StackChangeFlow.Goal.RUNNING, ApiEndpoints.UPDATE_STACK_IMAGES);
+    }
     String image = resolveImage(args.matchedPositionalValue(1, current.image()), current.image());
     List<BasicAuthLogin> logins = new BasicAuthResolver(args, console).logins(current.logins());
     return arguments.deploy(arguments.applyTo(current, image, logins), Optional.empty(), console);

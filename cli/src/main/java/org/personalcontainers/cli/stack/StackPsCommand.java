@@ -91,7 +91,7 @@ public record StackPsCommand(StackKind kind) implements CliCommand {
           "no such %1$s: %2$s; %3$s\nTo list %1$ss, run: pcctl %1$s ls"
               .formatted(kind.group(), name, available));
     }
-    return new StackList(all.hash(), matches);
+    return all.filter(matches::contains);
   }
 
   private static void printTasks(

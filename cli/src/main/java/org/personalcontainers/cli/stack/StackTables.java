@@ -2,12 +2,14 @@ package org.personalcontainers.cli.stack;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.StackName;
 
 /** Formats stacks and their services as tables and progress lines. */
 public final class StackTables {
@@ -60,9 +62,26 @@ public final class StackTables {
               status(stack),
               running + "/" + stack.services().size(),
               stack.source().map(source -> source.by() + ", " + source.file()).orElse(""),
-              stack.note()));
+              stack.note().isEmpty() ? updates(stacks, stack.name()) : stack.note()));
     }
     return new TextTable(rows);
+  }
+
+  /** Describes the stack's available image updates and failed checks. */
+  public static String updates(StackList stacks, StackName name) {
+    return stacks.updates().stream()
+        .filter(update -> update.stack().equals(name))
+        .map(
+            update ->
+                update
+                    .available()
+                    .map(
+                        image ->
+                            (update.rolledBack() ? "update rolled back: " : "update available: ")
+                                + image.abbreviated())
+                    .orElseGet(() -> update.error().orElse("")))
+        .distinct()
+        .collect(Collectors.joining("; "));
   }
 
   static TextTable services(List<StackList.Stack> stacks) {

@@ -356,6 +356,15 @@ public final class ApiEndpoints {
           .idempotent()
           .returns(UploadResult.class);
 
+  public static final ApiEndpoint<NoBody, DeployStackResult> UPDATE_STACK_IMAGES =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/update",
+              "Deploy the newest image that each service's update policy accepts, by default the"
+                  + " newest digest of its tag; 409 if that image was rolled back")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .returns(DeployStackResult.class);
   public static final ApiEndpoint<NoBody, DeployStackResult> STOP_STACK =
       declare("POST", "/v1/stacks/{stack}/stop", "Stop a stack and keep its revisions and volumes")
           .role(DEPLOYER)

@@ -3,20 +3,51 @@ package org.personalcontainers.core.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.StackName;
 
 /**
  * All stacks, including those that were deployed directly with Docker.
  *
  * @param hash identifies this response; a request that passes it blocks until the list changes
+ * @param updates the services with automatic updates that do not run the newest image
  */
-public record StackList(String hash, List<Stack> stacks) {
+public record StackList(String hash, List<Stack> stacks, List<ImageUpdate> updates) {
   public StackList {
     stacks = List.copyOf(stacks);
+    updates = List.copyOf(updates);
   }
+
+  /** For stacks without image updates. */
+  public StackList(String hash, List<Stack> stacks) {
+    this(hash, stacks, List.of());
+  }
+
+  /** Returns the matching stacks with their updates. */
+  public StackList filter(Predicate<Stack> predicate) {
+    List<Stack> kept = stacks.stream().filter(predicate).toList();
+    List<StackName> names = kept.stream().map(Stack::name).toList();
+    return new StackList(
+        hash, kept, updates.stream().filter(update -> names.contains(update.stack())).toList());
+  }
+
+  /**
+   * The result of the last registry check for a service.
+   *
+   * @param available the newer image; empty if the check failed
+   * @param rolledBack whether that image was deployed and rolled back, so that it is not retried
+   * @param error why the check failed
+   */
+  public record ImageUpdate(
+      StackName stack,
+      ServiceName service,
+      Optional<ImageReference> available,
+      boolean rolledBack,
+      Optional<String> error) {}
 
   /**
    * One stack.

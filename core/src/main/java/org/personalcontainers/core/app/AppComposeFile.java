@@ -56,7 +56,12 @@ public final class AppComposeFile {
       lines.add(STOP_FIRST);
     }
     addLimits(lines, app.limits());
-    app.web().ifPresent(web -> addLabels(lines, labels(app, web)));
+    Map<String, String> labels = new LinkedHashMap<>();
+    app.web().ifPresent(web -> labels.putAll(labels(app, web)));
+    app.autoUpdate().ifPresent(settings -> labels.putAll(settings.labels()));
+    if (!labels.isEmpty()) {
+      addLabels(lines, labels);
+    }
     if (app.web().isPresent()) {
       lines.add("networks:");
       lines.add("  " + NETWORK + ": {external: true}");

@@ -13,6 +13,8 @@ import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.image.AutoUpdate;
+import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
@@ -41,7 +43,12 @@ record AppComposeFileParser(StackName name, YamlNode document) {
         items("volumes").map(AppComposeFileParser::mount).toList(),
         new AppSpec.Limits(
             text("deploy", "resources", "limits", "memory"),
-            text("deploy", "resources", "limits", "cpus")));
+            text("deploy", "resources", "limits", "cpus")),
+        text("deploy", "labels", AutoUpdate.LABEL)
+            .map(UpdatePolicy::parse)
+            .map(
+                policy ->
+                    new AutoUpdate(policy, text("deploy", "labels", AutoUpdate.INTERVAL_LABEL))));
   }
 
   private Web web(String rule) {

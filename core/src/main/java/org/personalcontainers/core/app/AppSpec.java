@@ -16,6 +16,7 @@ import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -34,7 +35,8 @@ public record AppSpec(
     Environment environment,
     int replicas,
     List<Mount> mounts,
-    Limits limits) {
+    Limits limits,
+    Optional<AutoUpdate> autoUpdate) {
   private static final int MAX_REPLICAS = 1_000;
 
   public AppSpec {
@@ -47,7 +49,15 @@ public record AppSpec(
 
   /** Returns an internal app with the default settings. */
   public static AppSpec of(StackName name, String image) {
-    return new AppSpec(name, image, Optional.empty(), Environment.NONE, 1, List.of(), Limits.NONE);
+    return new AppSpec(
+        name,
+        image,
+        Optional.empty(),
+        Environment.NONE,
+        1,
+        List.of(),
+        Limits.NONE,
+        Optional.empty());
   }
 
   /** Returns the app with the changes that were made on the cluster, such as a scale. */
@@ -61,7 +71,8 @@ public record AppSpec(
         environment,
         override.replicas().orElse(replicas),
         mounts,
-        limits);
+        limits,
+        autoUpdate);
   }
 
   /** Returns the basic auth users. An empty list means that no login is required. */

@@ -66,6 +66,16 @@ public record ImageReference(String value) {
     return suffix.isEmpty() ? "latest" : suffix.substring(1);
   }
 
+  /** Returns false for {@code NAME@DIGEST}, which follows no tag. */
+  public boolean hasTag() {
+    return digest().isEmpty() || !withoutDigest().value.equals(name());
+  }
+
+  /** Shortens the digest to 12 digits, like Docker's image IDs. */
+  public String abbreviated() {
+    return value.replaceFirst("(@[a-z0-9]+:.{12}).*", "$1");
+  }
+
   public Optional<String> digest() {
     int at = value.indexOf('@');
     return at < 0 ? Optional.empty() : Optional.of(value.substring(at + 1));

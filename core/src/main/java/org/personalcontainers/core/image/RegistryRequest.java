@@ -18,6 +18,11 @@ public sealed interface RegistryRequest {
     }
   }
 
+  /** Finds the newest image that the policy accepts, without downloading a manifest. */
+  record FindLatest(
+      ImageReference image, UpdatePolicy policy, Optional<RegistryCredential> credential)
+      implements RegistryRequest {}
+
   /** Reads the image's manifest. The agent uses the result to explain why tasks fail. */
   record Inspect(ImageReference image, Optional<RegistryCredential> credential)
       implements RegistryRequest {}

@@ -6,6 +6,9 @@ import java.util.List;
 public sealed interface RegistryResponse {
   record Done() implements RegistryResponse {}
 
+  /** The newest image, with its tag and digest. It can be the current one. */
+  record Latest(ImageReference image) implements RegistryResponse {}
+
   /**
    * The image exists.
    *

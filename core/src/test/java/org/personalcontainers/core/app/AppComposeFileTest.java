@@ -43,7 +43,14 @@ class AppComposeFileTest {
   private static AppSpec app(Optional<Web> web, VariableValues values) {
     AppSpec.Environment environment = AppSpec.Environment.NONE.with(values);
     return new AppSpec(
-        NAME, "stefanprodan/podinfo:6.9.2", web, environment, 2, List.of(), AppSpec.Limits.NONE);
+        NAME,
+        "stefanprodan/podinfo:6.9.2",
+        web,
+        environment,
+        2,
+        List.of(),
+        AppSpec.Limits.NONE,
+        Optional.empty());
   }
 
   private static Web web(String... domains) {
@@ -122,7 +129,14 @@ class AppComposeFileTest {
     AppSpec.Limits limits = new AppSpec.Limits(Optional.of("256M"), Optional.of("0.5"));
     AppSpec app =
         new AppSpec(
-            NAME, "nginx", Optional.of(web), AppSpec.Environment.NONE, 1, List.of(mount), limits);
+            NAME,
+            "nginx",
+            Optional.of(web),
+            AppSpec.Environment.NONE,
+            1,
+            List.of(mount),
+            limits,
+            Optional.empty());
     ComposeFile file = parse(app, VariableValues.NONE);
     var labels = file.services().firstEntry().getValue().metadata().deployLabels();
     assertEquals(
@@ -208,7 +222,8 @@ class AppComposeFileTest {
                 AppSpec.Environment.NONE,
                 -1,
                 List.of(),
-                AppSpec.Limits.NONE));
+                AppSpec.Limits.NONE,
+                Optional.empty()));
   }
 
   @ParameterizedTest

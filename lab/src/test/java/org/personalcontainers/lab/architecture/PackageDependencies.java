@@ -165,7 +165,13 @@ record PackageDependencies(String root) {
           Map.entry("manager.usage", Set.of()),
           Map.entry(
               "manager.registry",
-              Set.of("manager.agents", "manager.cluster", "manager.reconciler", "manager.store")),
+              Set.of(
+                  "manager.agents",
+                  "manager.cluster",
+                  "manager.reconciler",
+                  "manager.stack",
+                  "manager.store",
+                  "manager.user")),
           Map.entry("manager.planner", Set.of()),
           Map.entry("manager.preview", Set.of("manager.planner")),
           Map.entry("manager.reconciler", Set.of("manager.store")),

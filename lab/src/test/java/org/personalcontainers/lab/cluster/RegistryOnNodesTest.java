@@ -24,7 +24,10 @@ import org.personalcontainers.lab.real.ServiceContainers;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.images.builder.Transferable;
 
-/** Tests private images on three nodes, with a real registry that requires a login. */
+/**
+ * Tests private images and automatic updates on three nodes, with a real registry that requires a
+ * login.
+ */
 @RealNodes(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -35,13 +38,14 @@ class RegistryOnNodesTest {
 
   private RealLab cluster;
   private RealNode pi1;
+  private ServiceContainers.Service container;
   private String registry;
 
   @BeforeAll
   void start(RealLab lab) {
     cluster = lab;
     pi1 = lab.node("pi1");
-    ServiceContainers.Service container = ServiceContainers.create(lab, "registry");
+    container = ServiceContainers.create(lab, "registry");
     container
         .withCopyToContainer(
             Transferable.of("ci:" + BCrypt.withDefaults().hashToString(4, PASSWORD.toCharArray())),
@@ -218,5 +222,65 @@ class RegistryOnNodesTest {
               assertTrue(result.text().contains(cause), result.text());
               assertTrue(RetryingCli.run(pi1, "pcctl", "stack", "rm", "broken", "--yes").ok());
             });
+  }
+
+  @Test
+  @Order(6)
+  void pushedVersionIsDeployedAutomatically() {
+    CommandResult result =
+        deployOnAllNodes(
+            "1.1.0",
+            "org.personalcontainers.auto-update: patch,"
+                + " org.personalcontainers.auto-update.interval: 10s");
+    assertTrue(result.ok(), result.text());
+    push("web:1.2.0", serving("minor"), "");
+    push("web:1.1.1", serving("three"), "");
+    awaitAllServe("three");
+    push("web:1.1.1", serving("four"), "");
+    awaitAllServe("four");
+  }
+
+  @Test
+  @Order(7)
+  void brokenImageIsRolledBackExactlyOnce() {
+    push("web:1.1.2", "exit 3", "");
+    String rolledBack = "update rolled back: " + registry + "/web:1.1.2";
+    awaitOutput(rolledBack, "pcctl", "stack", "ls");
+    awaitAllServe("four");
+
+    // The new leader's first check finds the same image, and a later one the fixed image.
+    cluster
+        .nodes()
+        .forEach(node -> node.output("systemctl", "restart", "personal-containers-manager"));
+    long checks = manifestChecks();
+    Await.until(TIMEOUT, "two more checks", () -> manifestChecks() >= checks + 2);
+    push("web:1.1.3", serving("five"), "");
+    awaitAllServe("five");
+    String events = RetryingCli.run(pi1, "pcctl", "events", "--type", "image-updated").out();
+    assertEquals(1, events.lines().filter(line -> line.contains("web:1.1.2")).count(), events);
+  }
+
+  /** Counts the lines of the registry's access log. */
+  private long manifestChecks() {
+    return container
+        .getLogs()
+        .lines()
+        .filter(line -> line.contains("\"HEAD /v2/web/manifests/1.1.2 "))
+        .count();
+  }
+
+  @Test
+  @Order(8)
+  void appUpdateDeploysNewDigestOnce() {
+    push("tool:latest", serving("one"), "");
+    CommandResult deployed =
+        RetryingCli.run(pi1, "pcctl", "app", "deploy", registry + "/tool", "--internal");
+    assertTrue(deployed.ok(), deployed.text());
+    String[] update = {"pcctl", "app", "update", "tool"};
+    assertTrue(RetryingCli.run(pi1, update).out().startsWith("No changes"));
+    push("tool:latest", serving("two"), "");
+    CommandResult updated = RetryingCli.run(pi1, update);
+    assertTrue(updated.ok() && !updated.out().startsWith("No changes"), updated.text());
+    assertTrue(RetryingCli.run(pi1, update).out().startsWith("No changes"));
   }
 }

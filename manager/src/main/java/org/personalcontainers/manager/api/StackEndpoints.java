@@ -30,6 +30,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.registry.ImageUpdateRecord;
 import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.ServiceOverrider;
@@ -94,8 +95,9 @@ record StackEndpoints(
         StackView.of(context, snapshot).all().stream()
             .map(stack -> withWaitReason(stack, snapshot.plan()))
             .toList();
-    String hash = ContentHash.of(all.toString().getBytes(StandardCharsets.UTF_8)).value();
-    return new StackList(hash.substring(0, 16), all);
+    List<StackList.ImageUpdate> updates = ImageUpdateRecord.list(context.cluster().documents());
+    String hash = ContentHash.of((all + "" + updates).getBytes(StandardCharsets.UTF_8)).value();
+    return new StackList(hash.substring(0, 16), all, updates);
   }
 
   /**

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
@@ -21,8 +20,6 @@ import org.personalcontainers.manager.reconciler.ReconcilePass;
  * an image cannot be pulled. It stores nothing: a new leader repeats both.
  */
 public final class RegistryController {
-  private static final Duration INTERVAL = Duration.ofSeconds(2);
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
   /** Each inspection of an image that exists counts against Docker Hub's rate limit. */
   private static final Duration INSPECT_INTERVAL = Duration.ofMinutes(30);
@@ -44,29 +41,6 @@ public final class RegistryController {
   public RegistryController(ApiContext context, RegistryGateway gateway) {
     this.context = context;
     this.gateway = gateway;
-  }
-
-  /** Runs until the thread is interrupted. Logs a repeated error only once. */
-  public void run(Consumer<String> log) {
-    String lastError = "";
-    try {
-      while (true) {
-        Thread.sleep(INTERVAL);
-        try {
-          runPass();
-          lastError = "";
-        } catch (RuntimeException e) {
-          String error = "cannot apply the registry logins: " + e.getMessage();
-          if (!error.equals(lastError)) {
-            log.accept(error);
-          }
-          lastError = error;
-          Thread.sleep(RETRY_DELAY);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** Does nothing unless this manager is the leader and has observed the swarm. */

@@ -25,6 +25,8 @@ import org.personalcontainers.manager.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.planner.Planner;
 import org.personalcontainers.manager.reconciler.Stopwatch;
+import org.personalcontainers.manager.registry.RegistryGateway;
+import org.personalcontainers.manager.registry.RegistryLoops;
 import org.personalcontainers.manager.stack.HealthGateController;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
@@ -40,6 +42,7 @@ final class ClusterRuntime implements AutoCloseable {
   private final ClusterAccess cluster;
   private final RaftMembershipController membership;
   private final PeerService peers;
+  private final RegistryLoops registries;
   private final EventWriter eventWriter;
   private final CertificateController certificates;
   private final HealthGateController healthGate;
@@ -101,6 +104,11 @@ final class ClusterRuntime implements AutoCloseable {
         (node, message) ->
             observers.eventLog().record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
     this.cluster = new RaftClusterAccess(store, reconciler::request, observers.recorder(), peers);
+    this.registries =
+        new RegistryLoops(
+            new ApiContext(cluster, InstantSource.system(), observers.eventLog()),
+            RegistryGateway.over(connector),
+            observers.log());
     this.membership =
         RaftMembershipController.start(
             store,
@@ -173,6 +181,7 @@ final class ClusterRuntime implements AutoCloseable {
     healthGate.close();
     certificates.close();
     membership.close();
+    registries.close();
     eventWriter.close();
     peers.close();
     opened.store().close();

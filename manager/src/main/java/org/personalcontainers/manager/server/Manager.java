@@ -20,7 +20,6 @@ import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
 import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.manager.certificates.AcmeSubprocess;
-import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.join.Bootstrapper;
@@ -32,7 +31,6 @@ import org.personalcontainers.manager.metrics.ManagerMetrics;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
-import org.personalcontainers.manager.registry.RegistryController;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
@@ -110,7 +108,6 @@ public final class Manager implements AutoCloseable {
     admission.onEvent(eventLog);
     AgentStackClient stacks = new AgentStackClient(connector(self, paths));
     UsageMonitor usage = usageMonitor(lifecycle, connector(self, paths));
-    RegistryGateway registries = RegistryGateway.over(connector(self, paths));
     ManagerApi api =
         new ManagerApi(
             ApiWiring.of(
@@ -122,7 +119,7 @@ public final class Manager implements AutoCloseable {
                 stacks::tasks,
                 stacks::volumes,
                 connector(self, paths)::connect,
-                registries,
+                RegistryGateway.over(connector(self, paths)),
                 stacks::upload,
                 stacks::resourceNames,
                 eventLog,
@@ -147,10 +144,8 @@ public final class Manager implements AutoCloseable {
                 routes,
                 new UnixGroups(paths.groupFile())));
     BoundedHttpServer tlsServer = openPort(paths, self, api, routes);
-    ApiContext context = new ApiContext(lifecycle, clock, eventLog);
     List<Thread> backgroundTasks =
         List.of(
-            Thread.startVirtualThread(() -> new RegistryController(context, registries).run(log)),
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
             Thread.startVirtualThread(usage::run),
             Thread.startVirtualThread(() -> startKeyLifetimes(keys)));

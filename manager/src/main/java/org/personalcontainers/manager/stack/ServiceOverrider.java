@@ -113,7 +113,7 @@ public record ServiceOverrider(ApiContext context, StackName name) {
   }
 
   /** Returns a copy of the running revision with the next number. */
-  private StackRevision next(RequestContext request) {
+  public StackRevision next(RequestContext request) {
     context.lastPass();
     StackAuthorizer.of(context, request).checkChange(name);
     // Read first, so that any concurrent deployment is detected at commit time.

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
@@ -19,6 +20,7 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -154,6 +156,28 @@ public record StackRevision(
         rollbackReason,
         cause,
         plain ? Optional.empty() : Optional.of(new Overridden(original(), result.overrides())));
+  }
+
+  /**
+   * Returns the automatic image updates that the next revision keeps: those of services whose image
+   * in the file is unchanged. Otherwise every deployment would downgrade them until the next check.
+   */
+  SortedMap<ServiceName, ServiceOverride> updatedImagesFor(StackRevision next) {
+    SortedMap<ServiceName, ServiceOverride> kept = new TreeMap<>();
+    Map<ServiceName, String> updated = overridden(ServiceOverride::image);
+    if (updated.isEmpty()) {
+      return kept;
+    }
+    Map<ServiceName, String> before = parse(original()).images();
+    for (ComposeService service : next.renderedServices().file().services().values()) {
+      String image = updated.get(service.name());
+      if (image != null
+          && service.image().equals(before.get(service.name()))
+          && service.metadata().deployLabels().containsKey(AutoUpdate.LABEL)) {
+        kept.put(service.name(), ServiceOverride.ofImage(image));
+      }
+    }
+    return kept;
   }
 
   /** Returns a copy with a new number, at the end of the rollback order. */

@@ -51,11 +51,21 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     warnings.addAll(missingEmailWarnings(parsed.hostNames()));
     warnings.addAll(missingIngressWarnings(parsed.hostNames()));
     warnings.addAll(networkWarnings(parsed.revision()));
+    Map<ServiceName, ServiceOverride> updated =
+        effectiveRevision()
+            .map(running -> running.updatedImagesFor(parsed.revision()))
+            .orElseGet(TreeMap::new);
+    updated.forEach(
+        (service, change) ->
+            warnings.add(
+                "service %s keeps its updated image %s; to use the image in the file, turn off its automatic updates"
+                    .formatted(service, change.image().orElseThrow().replaceFirst("@.*", ""))));
+    StackRevision revision = parsed.revision().withOverrides(updated);
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
-      return submit(parsed.revision(), warnings, apiRequest).withMounts(parsed.mounts());
+      return submit(revision, warnings, apiRequest).withMounts(parsed.mounts());
     }
     return new StackFileWriter(context)
-        .commitWith(parsed.files(), () -> submit(parsed.revision(), warnings, apiRequest));
+        .commitWith(parsed.files(), () -> submit(revision, warnings, apiRequest));
   }
 
   /** Without a certificate, browsers show a warning whose cause is not obvious. */

@@ -71,6 +71,7 @@ class ApiRolesTest {
       deployer POST /v1/stacks/{stack}/restart
       deployer POST /v1/stacks/{stack}/uploads
       deployer POST /v1/stacks/{stack}/stop
+      deployer POST /v1/stacks/{stack}/update
       deployer POST /v1/stacks/{stack}/exec
       deployer POST /v1/exec/{session}
       deployer POST /v1/stacks/{stack}/start

@@ -35,6 +35,7 @@ import org.personalcontainers.manager.events.EventRepository;
 import org.personalcontainers.manager.join.AdmissionRecord;
 import org.personalcontainers.manager.join.JoinKeyRecord;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.registry.ImageUpdateRecord;
 import org.personalcontainers.manager.registry.RegistryLoginRecord;
 import org.personalcontainers.manager.stack.SecretRecord;
 import org.personalcontainers.manager.stack.StackRevision;
@@ -73,6 +74,7 @@ final class StoredStateSamplesTest {
           text("dismissed", MemberId::parse),
           json("events", EventRepository.Segment.class),
           json("history", RevisionList.Revision.class),
+          json("image-update", ImageUpdateRecord.class),
           text("invited", MemberId::parse),
           json("key", JoinKeyRecord.class),
           json("registry", RegistryLoginRecord.class),

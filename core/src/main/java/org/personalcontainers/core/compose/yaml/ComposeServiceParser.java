@@ -60,6 +60,7 @@ final class ComposeServiceParser {
     Optional<ServiceName> name = name(node, entry);
     Optional<String> image = image(node, entry);
     traefik.check(node);
+    new AutoUpdateLabelCheck(diagnostics).check(node, image);
     restart.check(node);
     ComposeService.Resources resources =
         new ComposeService.Resources(
