@@ -9,13 +9,14 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Names the pcctl equivalents of Docker's commands and options, for error messages. */
 final class DockerHints {
-  private static final String PS = "To list containers, run: pcctl stack ps [STACK]";
+  private static final String PS = "To list services and containers, run: pcctl stack ps [STACK]";
   private static final String LOGS = "To show logs, run: pcctl stack logs STACK [SERVICE]";
   private static final String DEPLOY = "To deploy a compose file, run: pcctl stack deploy FILE";
   private static final String RUN = "To run an image, run: pcctl app deploy IMAGE --domain NAME";
   private static final String EXEC =
       "To run a command in a container, run: pcctl stack exec STACK SERVICE COMMAND";
-  private static final String SCALE = "To scale a service, run: pcctl stack scale STACK SERVICE=N";
+  private static final String SCALE =
+      "To scale a service, run: pcctl stack scale STACK SERVICE=REPLICAS";
   private static final String RESTART =
       "To restart containers, run: pcctl stack restart STACK [SERVICE]";
   private static final String START = "To start a stack, run: pcctl stack start STACK";
@@ -74,8 +75,6 @@ final class DockerHints {
           entry("stack update", DEPLOY),
           entry("app run", RUN),
           entry("app create", RUN),
-          entry("app start", START),
-          entry("app stop", STOP),
           entry("image", IMAGES),
           entry(
               "login",

@@ -38,6 +38,8 @@ final class CompletionTest extends ShopStackFixture {
     "cluster apply --file _, :files",
     "stack remove sh, shop",
     "stack logs --tail 5 shop _, web",
+    "stack scale shop _, web=",
+    "stack exec -it shop _, web",
     "stack logs missing _, ''",
     "app logs _, ''",
     "node drain _, pi1 pi2 pi3",

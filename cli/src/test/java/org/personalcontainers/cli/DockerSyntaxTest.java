@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +47,21 @@ final class DockerSyntaxTest extends ShopStackFixture {
     run("secret create b -");
     assertTrue(documentText("secret/a").contains(base64("from a file")));
     assertTrue(documentText("secret/b").contains(base64(COMPOSE)));
+  }
+
+  @Test
+  void hintsNameOnlyExistingCommands() throws IOException {
+    String source =
+        Files.readString(Path.of("src/main/java/org/personalcontainers/cli/DockerHints.java"));
+    List<String> commands =
+        Pattern.compile("(?:run:|or) pcctl ([a-z]+ [a-z]+)")
+            .matcher(source.replaceAll("\"\\s+\\+ \"", ""))
+            .results()
+            .map(match -> match.group(1))
+            .toList();
+    assertTrue(commands.size() > 20, commands.toString());
+    commands.forEach(
+        command -> assertEquals(ExitCode.SUCCESS, run(command + " --help").code(), command));
   }
 
   private static String base64(String text) {

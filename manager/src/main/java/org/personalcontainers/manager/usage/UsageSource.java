@@ -17,7 +17,7 @@ public interface UsageSource {
 
   /** Reads the counters from the node's agent. */
   record AgentSource(BoundedHttpClient agent) implements UsageSource {
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final JsonCodec<UsageCounters> CODEC = JsonCodec.of(UsageCounters.class);
 
     @Override
