@@ -60,7 +60,7 @@ final class StackDeployCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, ""), console.in());
+    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, "."), console.in());
     StackName name = compose.name(Optional.ofNullable(args.matchedOptionValue(NAME, null)));
     return StackChangeFlow.deploy(
         name, compose, ComposeVariables.resolve(args, compose, console), args, console);
