@@ -361,7 +361,7 @@ final class Agent implements AutoCloseable {
     try {
       RegistryRequest decoded = JsonCodec.of(RegistryRequest.class).read(request.body());
       RegistryResponse response = docker.execute(decoded);
-      if (decoded instanceof RegistryRequest.Inspect) {
+      if (decoded instanceof RegistryRequest.ShareInspection) {
         // The result changes the errors of tasks.
         wake();
       }

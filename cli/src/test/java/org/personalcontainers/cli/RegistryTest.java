@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -144,7 +145,11 @@ final class RegistryTest extends ShopStackFixture {
             new RegistryRequest.ApplyCredentials(stored()),
             new RegistryRequest.Inspect(
                 new ImageReference("shop:1"), Optional.of(stored().getFirst()))),
-        requests);
+        requests.subList(0, 2));
+    var shared =
+        new RegistryRequest.ShareInspection(
+            new ImageReference("shop:1"), new RegistryResponse.Done());
+    assertEquals(Collections.nCopies(3, shared), requests.subList(2, requests.size()));
 
     fixture.run("registry", "logout");
     controller.runPass();

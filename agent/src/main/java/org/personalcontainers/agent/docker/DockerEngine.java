@@ -380,6 +380,10 @@ public final class DockerEngine implements DockerDaemon {
               infoCache.get() instanceof DockerApiResponse.Ok(JsonNode info)
                   ? info
                   : MissingNode.getInstance());
+      case RegistryRequest.ShareInspection(var image, var result) -> {
+        registry.remember(image.value(), result);
+        yield new RegistryResponse.Done();
+      }
       case RegistryRequest.Inspect(var image, var credential) ->
           registry.inspect(image.value(), credential, REGISTRY_TIMEOUT);
     };

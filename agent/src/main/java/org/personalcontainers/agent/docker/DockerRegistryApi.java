@@ -70,7 +70,7 @@ final class DockerRegistryApi {
     return result;
   }
 
-  private synchronized void remember(String image, RegistryResponse result) {
+  synchronized void remember(String image, RegistryResponse result) {
     results.putLast(image, result);
     if (results.size() > MAX_RESULTS) {
       results.pollFirstEntry();

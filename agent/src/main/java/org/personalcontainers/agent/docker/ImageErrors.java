@@ -39,7 +39,7 @@ record ImageErrors(JsonNode nodes, Function<String, Optional<RegistryResponse>> 
   String explain(JsonNode task, String location, String error) {
     Optional<ImageReference> image =
         ImageReference.parse(task.at("/Spec/ContainerSpec/Image").asText());
-    Optional<RegistryResponse> result = image.map(ImageReference::value).flatMap(registryResults);
+    Optional<RegistryResponse> result = image.flatMap(this::lastResult);
     Optional<String> mismatch = result.flatMap(response -> platformMismatch(task, response));
     if (image.isEmpty() || !PULL_FAILED.matcher(task.at("/Status/Err").asText()).find()) {
       return mismatch.map(text -> error + ": " + text).orElse(error);
@@ -51,10 +51,16 @@ record ImageErrors(JsonNode nodes, Function<String, Optional<RegistryResponse>> 
         + mismatch.orElseGet(() -> cause(image.get(), result));
   }
 
+  private Optional<RegistryResponse> lastResult(ImageReference image) {
+    return registryResults
+        .apply(image.value())
+        .or(() -> registryResults.apply(image.withoutDigest().value()));
+  }
+
   private static String cause(ImageReference image, Optional<RegistryResponse> result) {
     RegistryHost registry = image.registry();
     if (result.isEmpty()) {
-      return "check the image name, the registry login and the node's network";
+      return ServiceStatus.UNKNOWN_PULL_CAUSE;
     }
     return result.get() instanceof RegistryResponse.Failed failed
         ? failed.problem(registry) + "; " + failed.remedy(registry)

@@ -23,6 +23,10 @@ public sealed interface RegistryRequest {
       ImageReference image, UpdatePolicy policy, Optional<RegistryCredential> credential)
       implements RegistryRequest {}
 
+  /** Passes on another agent's inspection, because any swarm manager can report the tasks. */
+  record ShareInspection(ImageReference image, RegistryResponse result)
+      implements RegistryRequest {}
+
   /** Reads the image's manifest. The agent uses the result to explain why tasks fail. */
   record Inspect(ImageReference image, Optional<RegistryCredential> credential)
       implements RegistryRequest {}

@@ -29,6 +29,10 @@ public record ServiceStatus(
   /** The start of the error of a task whose image could not be pulled. */
   public static final String PULL_ERROR = "cannot pull image ";
 
+  /** The end of that error until the registry has been queried. */
+  public static final String UNKNOWN_PULL_CAUSE =
+      "check the image name, the registry login and the node's network";
+
   /** The state of the last update. */
   public enum Rollout {
     /** There was no update, or it has completed. */

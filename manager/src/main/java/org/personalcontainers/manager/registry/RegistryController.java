@@ -1,32 +1,40 @@
 package org.personalcontainers.manager.registry;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 
 /**
- * Runs on the leader. Applies changed logins to existing services, and has the agent find out why
- * an image cannot be pulled. It stores nothing: a new leader repeats both.
+ * Runs on the leader. Applies changed logins to existing services, and inspects the images of
+ * failing services, so that agents can name the cause. It stores nothing: a new leader repeats
+ * both.
  */
 public final class RegistryController {
 
   /** Each inspection of an image that exists counts against Docker Hub's rate limit. */
-  private static final Duration INSPECT_INTERVAL = Duration.ofMinutes(30);
+  private static final Duration MANIFEST_TTL = Duration.ofHours(6);
+
+  private static final Duration FAILURE_TTL = Duration.ofMinutes(5);
 
   private final ApiContext context;
   private final RegistryGateway gateway;
+
+  /** When each inspection expires. */
   private final Map<Inspection, Instant> inspected = new HashMap<>();
+
   private Optional<Applied> applied = Optional.empty();
 
   /**
@@ -36,7 +44,8 @@ public final class RegistryController {
    */
   private record Applied(long term, List<RegistryCredential> credentials, long version) {}
 
-  private record Inspection(NodeName node, RegistryRequest.Inspect request) {}
+  private record Inspection(
+      RegistryRequest.Inspect request, boolean isPullError, List<NodeSpec> managers) {}
 
   public RegistryController(ApiContext context, RegistryGateway gateway) {
     this.context = context;
@@ -48,7 +57,7 @@ public final class RegistryController {
     Optional<ReconcilePass> pass = context.cluster().lastPass();
     var swarm = pass.flatMap(last -> last.input().swarm());
     var stacks = swarm.flatMap(view -> view.cluster().stacks().ifKnown());
-    if (pass.isEmpty() || swarm.isEmpty() || stacks.isEmpty()) {
+    if (pass.isEmpty() || stacks.isEmpty()) {
       return;
     }
     List<ServiceStatus> services =
@@ -59,7 +68,7 @@ public final class RegistryController {
     List<RegistryCredential> credentials =
         RegistryLoginRecord.credentials(context.cluster().documents());
     apply(pass.get(), services, credentials);
-    inspectFailed(pass.get().input(), swarm.get().via(), services, credentials);
+    inspectFailed(pass.get().input(), services, credentials);
   }
 
   private void apply(
@@ -86,31 +95,59 @@ public final class RegistryController {
             : current;
   }
 
-  /** The agent has already inspected the image of an update that swarm rolled back. */
+  /** Inspects one image per pass, so that a slow registry does not delay a login for long. */
   private void inspectFailed(
-      PlanningInput input,
-      NodeName node,
-      List<ServiceStatus> services,
-      List<RegistryCredential> credentials) {
+      PlanningInput input, List<ServiceStatus> services, List<RegistryCredential> credentials) {
     Instant now = context.clock().instant();
-    inspected.values().removeIf(at -> at.plus(INSPECT_INTERVAL).isBefore(now));
-    services.stream()
-        .filter(
-            service ->
-                service.error().orElse("").startsWith(ServiceStatus.PULL_ERROR + service.image()))
-        .flatMap(service -> service.pinnedImage().stream())
-        .map(
-            image ->
-                new Inspection(
-                    node,
-                    new RegistryRequest.Inspect(
-                        image, RegistryCredential.find(credentials, image.value()))))
-        .filter(inspection -> !inspected.containsKey(inspection))
-        .findFirst()
-        .ifPresent(
-            inspection -> {
-              gateway.send(input, inspection.request());
-              inspected.put(inspection, now);
-            });
+    inspected.values().removeIf(now::isAfter);
+    List<NodeSpec> managers =
+        input.spec().nodes().values().stream()
+            .filter(node -> input.view(node.name()).isPresent())
+            .toList();
+    for (ServiceStatus service : services) {
+      Optional<Inspection> due =
+          failedImage(service)
+              .map(
+                  image ->
+                      new RegistryRequest.Inspect(
+                          image, RegistryCredential.find(credentials, image.value())))
+              .map(request -> new Inspection(request, isPullError(service), managers))
+              .filter(inspection -> !inspected.containsKey(inspection));
+      if (due.isPresent()) {
+        inspect(input, due.get(), now);
+        return;
+      }
+    }
+  }
+
+  private void inspect(PlanningInput input, Inspection inspection, Instant now) {
+    RegistryResponse result = gateway.send(input, inspection.request());
+    inspected.put(
+        inspection,
+        now.plus(result instanceof RegistryResponse.Failed ? FAILURE_TTL : MANIFEST_TTL));
+    for (NodeSpec node : inspection.managers()) {
+      try {
+        gateway.send(
+            node, new RegistryRequest.ShareInspection(inspection.request().image(), result));
+      } catch (IOException e) {
+        inspected.put(inspection, now.plus(FAILURE_TTL));
+      }
+    }
+  }
+
+  private static boolean isPullError(ServiceStatus service) {
+    return service.error().orElse("").startsWith(ServiceStatus.PULL_ERROR);
+  }
+
+  /** After swarm's rollback, only the error names the image that could not be pulled. */
+  private static Optional<ImageReference> failedImage(ServiceStatus service) {
+    if (!service.rollout().hasFailed()) {
+      return service.error().flatMap(_ -> service.pinnedImage());
+    }
+    return service
+        .error()
+        .filter(_ -> isPullError(service))
+        .map(error -> error.substring(ServiceStatus.PULL_ERROR.length()).replaceFirst(":? .*", ""))
+        .flatMap(ImageReference::parse);
   }
 }

@@ -10,6 +10,7 @@ import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
+import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.manager.stack.HealthGateController.Timing;
 import org.personalcontainers.manager.stack.IngressCheck.Health;
 
@@ -131,7 +132,9 @@ final class DeploymentMonitor {
       // A busy swarm reports the reason later than the rollback.
       boolean hasReason =
           services.stream()
-              .noneMatch(found -> found.state() == State.ROLLED_BACK && found.note().isEmpty());
+              .filter(found -> found.state() == State.ROLLED_BACK)
+              .map(StackList.Service::note)
+              .noneMatch(note -> note.isEmpty() || note.endsWith(ServiceStatus.UNKNOWN_PULL_CAUSE));
       return Optional.of(failure(reverted))
           .filter(_ -> failing.hasRun(timing.failureTimeout(), now) || hasReason);
     }
