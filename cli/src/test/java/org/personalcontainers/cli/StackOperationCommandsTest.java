@@ -24,6 +24,7 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.manager.stack.StackRepository;
+import org.personalcontainers.manager.stack.StackRevision;
 
 /** Tests ps, scale, restart, show, history and rollback against the real API. */
 class StackOperationCommandsTest extends ShopStackFixture {
@@ -58,7 +59,11 @@ class StackOperationCommandsTest extends ShopStackFixture {
   }
 
   private String rendered() {
-    return new StackRepository(cluster.documents()).revisions(SHOP).getFirst().stack().compose();
+    return newest().stack().compose();
+  }
+
+  private StackRevision newest() {
+    return new StackRepository(cluster.documents()).revisions(SHOP).getFirst();
   }
 
   private Map<ServiceName, ContentHash> hashes() {
@@ -140,6 +145,18 @@ class StackOperationCommandsTest extends ShopStackFixture {
   }
 
   @Test
+  void rollbackAfterRestartDoesNotReturnToAbandonedVersion()
+      throws IOException, InterruptedException {
+    deploy(1);
+    deploy(2);
+    deploy(3);
+    change("stack rollback shop");
+    change("stack restart shop");
+    change("stack rollback shop");
+    assertEquals("rollback to 1", newest().cause());
+  }
+
+  @Test
   void keepsEarlierVersionAfterManyRestarts() throws IOException, InterruptedException {
     deploy(1);
     deploy(2);
@@ -175,6 +192,8 @@ class StackOperationCommandsTest extends ShopStackFixture {
             .build();
     reportStack(WEB, web);
     assertMatches("shop +Modified +0/1 .*web was scaled from 1 to 0 with docker", run("stack ls"));
+    String warning = fixture.run("stack", "start", "shop", "--no-wait").err();
+    assertTrue(warning.contains("pcctl stack scale shop web=1"), warning);
     Map<ServiceName, ContentHash> before = hashes();
     change("stack deploy " + shop());
     assertEquals(List.of("web"), changedSince(before));

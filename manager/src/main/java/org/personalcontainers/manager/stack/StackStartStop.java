@@ -63,12 +63,25 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
     StackAuthorizer.of(context, apiRequest).checkChange(updater.name());
     return switch (updater.lookup().desired().orElseThrow(updater::notManaged)) {
       case DesiredStack.Removed removed -> throw updater.notManaged();
-      case DesiredStack.Running run -> result(Outcome.UNCHANGED, run.content(), List.of());
+      case DesiredStack.Running run ->
+          new DeployStackResult(
+              updater.name(), Outcome.UNCHANGED, run.content(), List.of(), scaledToZeroWarnings());
       case DesiredStack.Stopped stopped -> {
         DesiredStack.Running run = desiredAfterStart(stopped);
         yield setDesired(run, stopped.content(), updater.lookup().changes(run), apiRequest);
       }
     };
+  }
+
+  private List<String> scaledToZeroWarnings() {
+    return updater.lookup().observed().stream()
+        .flatMap(stack -> stack.services().entrySet().stream())
+        .filter(service -> service.getValue().replicas().equals(Optional.of(0)))
+        .map(
+            service ->
+                "service %1$s is scaled to 0; to start it, run: pcctl stack scale %2$s %1$s=1"
+                    .formatted(service.getKey(), updater.name()))
+        .toList();
   }
 
   private DesiredStack.Running desiredAfterStart(DesiredStack.Stopped stopped) {

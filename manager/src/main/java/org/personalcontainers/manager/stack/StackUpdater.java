@@ -175,13 +175,21 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         retention.desiredRunning().flatMap(DesiredStack.Running::rollback).isPresent();
     return stillRunning(retention)
         .or(() -> current.filter(_ -> isRestored))
-        .or(
-            () ->
-                StackRepository.of(context).distinctRevisions(name).stream()
-                    .filter(revision -> revision.number() < end)
-                    .filter(revision -> revision.rollbackReason().isEmpty())
-                    .filter(revision -> current.filter(revision::runsLike).isEmpty())
-                    .findFirst());
+        .or(() -> previous(current, end));
+  }
+
+  /** A restart takes the position of the revision that it restarted, which can be a rollback. */
+  private Optional<StackRevision> previous(Optional<StackRevision> current, int position) {
+    int end = position;
+    for (StackRevision revision : StackRepository.of(context).distinctRevisions(name)) {
+      if (revision.number() < end && revision.rollbackReason().isEmpty()) {
+        if (current.filter(revision::runsLike).isEmpty()) {
+          return Optional.of(revision);
+        }
+        end = Math.min(end, revision.position());
+      }
+    }
+    return Optional.empty();
   }
 
   private boolean hasDeployFailed(StackRevisionRetention retention) {
