@@ -4,6 +4,7 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +61,7 @@ public record ExternalResourceCheck(ApiContext context, Source source) {
       }
     }
     if (!problems.isEmpty()) {
+      problems.sort(Comparator.comparingInt(FileProblem::line));
       throw ApiException.invalidStack(problems.stream().map(FileProblem::toString).toList(), "");
     }
     return warnings;
@@ -91,7 +93,8 @@ public record ExternalResourceCheck(ApiContext context, Source source) {
     String remedy =
         switch (resource.kind()) {
           case NETWORK ->
-              "create it, add \"%s: {}\" under networks: with: pcctl cluster edit".formatted(name);
+              "create it, add \"%s: {}\" under networks: in cluster.yml: pcctl cluster edit"
+                  .formatted(name);
           case SECRET -> "create it, run: pcctl secret set " + name;
           case CONFIG ->
               "create it, replace external with file: ./FILE, or run on a manager node: docker"
