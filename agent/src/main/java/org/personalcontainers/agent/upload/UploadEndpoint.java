@@ -26,8 +26,8 @@ import org.personalcontainers.transport.http.ServerResponse;
 
 /** Handles POST /v1/uploads, which writes a piece of an upload or reports whether a path exists. */
 public final class UploadEndpoint implements RequestHandler {
-  private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(8);
-  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(20);
   private static final String BUSY = "the volume is busy or is not responding";
 
   private final Path root;

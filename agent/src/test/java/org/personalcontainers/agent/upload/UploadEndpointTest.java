@@ -36,7 +36,7 @@ import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
 
-/** Tests uploads into a directory that stands in for the cluster volume. */
+/** Tests uploads into a directory that simulates the cluster volume. */
 class UploadEndpointTest {
   private static final HostPath VOLUME = new HostPath("/opt/docker");
   private static final String ID = "a".repeat(32);

@@ -15,8 +15,8 @@ import org.personalcontainers.core.spec.InvalidValueException;
  */
 public record UploadPiece(
     BindSourcePath source, String id, boolean first, boolean last, List<UploadEntry> entries) {
-  /** Creating this many files on a replicated volume takes a few seconds. */
-  public static final int MAX_ENTRIES = 50;
+  /** Creating one file on a busy replicated volume can take half a second. */
+  public static final int MAX_ENTRIES = 12;
 
   /** The limit for one upload. */
   public static final long MAX_TOTAL_BYTES = 1L << 30;

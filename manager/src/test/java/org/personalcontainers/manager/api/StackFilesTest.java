@@ -151,9 +151,13 @@ class StackFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"shop, 200", "core, 403", "portainer, 403", "privileged, 403"})
+  @CsvSource({"shop, 200", "core, 403", "traefik, 403", "privileged, 403"})
   void deployerUploadsOnlyToPathsThatItCanMount(String stack, int status)
       throws InterruptedException {
+    stacks.deploy(
+        "core",
+        "services: {web: {image: a, volumes: ['/opt/docker/services/traefik:/t']}}",
+        Map.of());
     stacks.deploy("privileged", "services: {web: {image: a, cap_add: [SYS_ADMIN]}}", Map.of());
     UploadPiece piece =
         new UploadPiece(
