@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -34,13 +35,13 @@ class ExecOnNodesTest {
   @BeforeAll
   void deploy(RealLab lab) throws IOException {
     pi1 = lab.node("pi1");
-    worker = lab.node("pi4");
     laptop = lab.node("laptop");
     LabBootstrapper bootstrapper = LabBootstrapper.of(lab, "home", "pi1", "pi2", "pi3", "pi4");
     bootstrapper.writeJoinFiles();
     bootstrapper.awaitJoinRequests();
     pi1.outputWithin(TIMEOUT, "pcctl", "cluster", "bootstrap", "--yes");
-    assertEquals("false", worker.output("docker", "info", "-f", "{{.Swarm.ControlAvailable}}"));
+    List<RealNode> others = List.of(lab.node("pi2"), lab.node("pi3"), lab.node("pi4"));
+    worker = others.stream().filter(node -> !isManager(node)).findFirst().orElseThrow();
     worker.load(ImageStore.of(LabHome.fromEnvironment(), System.out::println).archive("httpd"));
     Files.writeString(
         pi1.hostPath("/root/site.yml"),
@@ -48,14 +49,19 @@ class ExecOnNodesTest {
         services:
           web:
             image: httpd:2.4.71
-            deploy: {placement: {constraints: [node.hostname == pi4]}}
-        """);
+            deploy: {placement: {constraints: [node.hostname == %s]}}
+        """
+            .formatted(worker.name()));
     pi1.outputWithin(TIMEOUT, "pcctl", "stack", "deploy", "/root/site.yml", "--yes");
     CommandLineOnNodesTest.install(laptop);
     String code =
         pi1.shell("pcctl user add anna --role deployer | awk '$1 == \"code\" { print $2 }'");
-    String follower = lab.node("pi2").address();
-    laptop.shell("echo %s | pcctl context add home https://%s:7670".formatted(code, follower));
+    RealNode follower =
+        others.stream().filter(ExecOnNodesTest::isManager).findFirst().orElseThrow();
+    Await.until(
+        TIMEOUT, follower + " to serve the API", () -> follower.run("pcctl", "node", "ls").ok());
+    laptop.shell(
+        "echo %s | pcctl context add home https://%s:7670".formatted(code, follower.address()));
     Await.until(
         TIMEOUT,
         "the follower to find the task",
@@ -117,6 +123,10 @@ class ExecOnNodesTest {
         TIMEOUT,
         "pcctl to report the removal",
         () -> laptop.shell("cat /tmp/ci.log").contains("the token is invalid"));
+  }
+
+  private static boolean isManager(RealNode node) {
+    return node.output("docker", "info", "-f", "{{.Swarm.ControlAvailable}}").equals("true");
   }
 
   private boolean isSleeping() {
