@@ -18,8 +18,8 @@ import org.personalcontainers.lab.real.RealNodes;
 import org.personalcontainers.lab.real.RetryingCli;
 
 /**
- * The leader rolls back an update whose containers run but fail their Traefik health check. Swarm
- * does not notice such a failure.
+ * The leader rolls back an update whose containers run but fail their Traefik health check because
+ * of a wrong port. Swarm does not notice such a failure.
  */
 @RealNodes(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -27,7 +27,7 @@ import org.personalcontainers.lab.real.RetryingCli;
 class HealthGateOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final String UNHEALTHY_UPDATE =
-      "pcctl app deploy %s --port 9898 --domain %s --health /healthz --env PODINFO_UNHEALTHY=true"
+      "pcctl app deploy %s --port 9999 --domain %s --health /healthz"
           .formatted(LabIngress.PODINFO, LabIngress.DOMAIN);
   private static final String REASON = "https://" + LabIngress.DOMAIN + "/healthz returns 503";
 

@@ -348,8 +348,14 @@ public record StackView(
   private static State outdatedState(ServiceStatus observed, long since) {
     return switch (observed.rollout()) {
       case STEADY, UPDATING -> State.STARTING;
-      case PAUSED, ROLLING_BACK, ROLLED_BACK ->
-          observed.version() > since ? State.ROLLED_BACK : State.STARTING;
+      case PAUSED, ROLLING_BACK, ROLLED_BACK -> {
+        boolean previousFailsToo =
+            observed.rollout() == ServiceStatus.Rollout.ROLLED_BACK
+                && observed.running() == 0
+                && observed.desired() > 0;
+        State failed = previousFailsToo ? State.FAILED : State.ROLLED_BACK;
+        yield observed.version() > since ? failed : State.STARTING;
+      }
     };
   }
 

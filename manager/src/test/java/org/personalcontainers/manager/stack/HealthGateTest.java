@@ -263,6 +263,18 @@ class HealthGateTest {
   }
 
   @Test
+  void stackFailsIfSwarmRollsBackToRevisionThatNeverRan() throws InterruptedException {
+    deploy(1);
+    crash("web");
+    advance(16);
+    fixture.deployAndFail("shop", FILE.formatted(1, 2));
+    fixture.observeService("shop", "db", status -> status.rollout(ServiceStatus.Rollout.STEADY));
+    advance(16);
+    assertGate(Status.FAILED, 2);
+    assertState(State.FAILED);
+  }
+
+  @Test
   void neverRollsBackRevisionThatPassed() throws InterruptedException {
     deployHealthy(1);
     deployHealthy(2);
