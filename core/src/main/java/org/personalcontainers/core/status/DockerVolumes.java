@@ -18,5 +18,9 @@ public record DockerVolumes(List<Volume> volumes) {
    * @param inUse whether a running container mounts it
    */
   public record Volume(
-      String name, Optional<String> stack, boolean local, Optional<Long> sizeBytes, boolean inUse) {}
+      String name,
+      Optional<String> stack,
+      boolean local,
+      Optional<Long> sizeBytes,
+      boolean inUse) {}
 }

@@ -1,7 +1,6 @@
 package org.personalcontainers.manager.node;
 
 import java.util.List;
-import org.personalcontainers.manager.stack.VolumePins;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,6 +22,7 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.join.AdmissionRevocation;
+import org.personalcontainers.manager.stack.VolumePins;
 import org.personalcontainers.manager.store.RaftRole;
 
 /**

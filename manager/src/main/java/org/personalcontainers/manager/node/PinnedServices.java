@@ -2,12 +2,6 @@ package org.personalcontainers.manager.node;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.personalcontainers.core.compose.yaml.NamedVolumes;
-import org.personalcontainers.manager.stack.PlacementConstraints;
-import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
@@ -15,8 +9,9 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.manager.stack.PlacementConstraints;
 
 /**
  * Finds the services whose constraints or named volumes allow only one node.

@@ -47,7 +47,8 @@ public record PlacementConstraints(List<String> constraints) {
       case "node.role" -> Optional.of(node.role().name().equalsIgnoreCase(value));
       default ->
           attribute.startsWith(LABEL)
-              ? Optional.of(label(node, attribute.substring(LABEL.length())).equalsIgnoreCase(value))
+              ? Optional.of(
+                  label(node, attribute.substring(LABEL.length())).equalsIgnoreCase(value))
               : Optional.empty();
     };
   }
