@@ -64,6 +64,7 @@ public final class CliOptions {
     return PositionalParamSpec.builder()
         .index(String.valueOf(index))
         .arity(arity)
+        .required(arity.equals("1"))
         .type(String.class)
         .paramLabel(label)
         .description(description)

@@ -108,7 +108,9 @@ public final class StackTables {
       boolean hasReplicas = service.desired() > 0 || service.running() > 0;
       String count = hasReplicas ? "  " + service.running() + "/" + service.desired() : "";
       String note = service.note().isEmpty() ? "" : "  " + service.note();
-      lines.add(service.name() + "  " + label(service.state()) + count + note);
+      boolean removing = stack.state() == StackList.State.REMOVING;
+      lines.add(
+          service.name() + "  " + label(removing ? stack.state() : service.state()) + count + note);
     }
     if (withNote && !stack.note().isEmpty()) {
       lines.add(stack.note());
