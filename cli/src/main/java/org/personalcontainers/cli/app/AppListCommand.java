@@ -64,7 +64,7 @@ final class AppListCommand implements CliCommand {
               service.map(found -> found.running() + "/" + found.desired()).orElse(""),
               service.map(found -> StackTables.shortImage(found.image())).orElse(""),
               String.join(", ", app.urls()),
-              note(app).isEmpty() ? StackTables.updates(apps, app.name()) : note(app)));
+              StackTables.withUpdates(note(app), apps, app.name())));
     }
     return new TextTable(rows);
   }

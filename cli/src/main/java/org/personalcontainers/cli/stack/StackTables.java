@@ -3,6 +3,7 @@ package org.personalcontainers.cli.stack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.BindMapping;
@@ -62,24 +63,29 @@ public final class StackTables {
               status(stack),
               running + "/" + stack.services().size(),
               stack.source().map(source -> source.by() + ", " + source.file()).orElse(""),
-              stack.note().isEmpty() ? updates(stacks, stack.name()) : stack.note()));
+              withUpdates(stack.note(), stacks, stack.name())));
     }
     return new TextTable(rows);
   }
 
-  /** Describes the stack's available image updates and failed checks. */
-  public static String updates(StackList stacks, StackName name) {
-    return stacks.updates().stream()
-        .filter(update -> update.stack().equals(name))
-        .map(
-            update ->
-                update
-                    .available()
-                    .map(
-                        image ->
-                            (update.rolledBack() ? "update rolled back: " : "update available: ")
-                                + image.abbreviated())
-                    .orElseGet(() -> update.error().orElse("")))
+  /** Appends the stack's available image updates and failed checks to its note. */
+  public static String withUpdates(String note, StackList stacks, StackName name) {
+    Stream<String> updates =
+        stacks.updates().stream()
+            .filter(update -> update.stack().equals(name))
+            .map(
+                update ->
+                    update
+                        .available()
+                        .map(
+                            image ->
+                                (update.rolledBack()
+                                        ? "update rolled back: "
+                                        : "update available: ")
+                                    + image.abbreviated())
+                        .orElseGet(() -> update.error().orElse("")));
+    return Stream.concat(Stream.of(note), updates)
+        .filter(text -> !text.isEmpty())
         .distinct()
         .collect(Collectors.joining("; "));
   }

@@ -94,7 +94,7 @@ class RegistryOnNodesTest {
         tar -c start -C / usr/bin/busybox |
           docker import %5$s -c 'CMD ["/usr/bin/busybox", "sh", "/start"]' - %1$s/%2$s
         docker push -q %1$s/%2$s
-        docker rmi %1$s/%2$s
+        docker rmi %1$s/%2$s || echo "an automatic update is using the image"
         cd /; rm -r $DOCKER_CONFIG
         """
             .formatted(registry, image, script, PASSWORD, options));
@@ -157,8 +157,7 @@ class RegistryOnNodesTest {
   void privateImageNeedsLogin() {
     CommandResult result = deployOnAllNodes("1.0.0", "");
     assertFalse(result.ok(), result.text());
-    assertTrue(result.text().contains("authentication is required"), result.text());
-    assertTrue(result.text().contains("pcctl registry login " + registry), result.text());
+    awaitOutput("authentication is required by " + registry, "pcctl", "stack", "ps", "shop");
     assertTrue(login("wrong").text().contains("rejected the user name or password"));
   }
 
@@ -219,7 +218,7 @@ class RegistryOnNodesTest {
             (image, cause) -> {
               CommandResult result = deploy("broken", "image: " + image);
               assertFalse(result.ok(), result.text());
-              assertTrue(result.text().contains(cause), result.text());
+              awaitOutput(cause, "pcctl", "stack", "ps", "broken");
               assertTrue(RetryingCli.run(pi1, "pcctl", "stack", "rm", "broken", "--yes").ok());
             });
   }
