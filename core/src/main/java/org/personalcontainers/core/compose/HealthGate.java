@@ -90,7 +90,6 @@ public record HealthGate(
     return new HealthGate(Status.PASSED, Optional.empty(), warnings, rollback);
   }
 
-  /** Keeps the fallback for the next deployment. */
   public HealthGate failed(List<Problem> reasons) {
     return new HealthGate(Status.FAILED, fallback, reasons, rollback);
   }

@@ -162,8 +162,10 @@ public record ImageUpdater(ApiContext context, RegistryGateway gateway, StackNam
         (service, image) -> changes.put(service, ServiceOverride.ofImage(image.value())));
     String text =
         distinct.stream().map(ImageReference::abbreviated).collect(Collectors.joining(", "));
-    DeployStackResult result =
-        new ServiceOverrider(context, name).apply(changes, CAUSE + text, request);
+    ServiceOverrider overrider = new ServiceOverrider(context, name);
+    Optional<Integer> replaced = overrider.effectiveNumber();
+    Map<ServiceName, ServiceOverride> previous = unrecordedDigests(overrider.next(request), images);
+    DeployStackResult result = overrider.apply(changes, CAUSE + text, request);
     if (result.outcome() == ApplySpecResult.Outcome.CHANGED && !images.isEmpty()) {
       context.recordEvent(
           request,
@@ -171,8 +173,28 @@ public record ImageUpdater(ApiContext context, RegistryGateway gateway, StackNam
           EventSubject.Kind.STACK.named(name),
           "updated stack %s (%s) to %s"
               .formatted(name, NameListFormatter.format(List.copyOf(images.keySet())), text));
+      if (replaced.isPresent() && !previous.isEmpty()) {
+        overrider.recordImages(replaced.get(), previous);
+      }
     }
     return result;
+  }
+
+  /** Returns the running digests of the services whose tag has moved and has no digest yet. */
+  private Map<ServiceName, ServiceOverride> unrecordedDigests(
+      StackRevision revision, Map<ServiceName, ImageReference> updates) {
+    Map<ServiceName, String> stored = revision.renderedServices().images();
+    Map<ServiceName, ServiceOverride> digests = new TreeMap<>();
+    updates.forEach(
+        (service, update) ->
+            Optional.ofNullable(stored.get(service))
+                .flatMap(ImageReference::parse)
+                .filter(image -> image.digest().isEmpty() && image.tag().equals(update.tag()))
+                .flatMap(
+                    image ->
+                        runningDigest(service, image).map(digest -> image.value() + "@" + digest))
+                .ifPresent(image -> digests.put(service, ServiceOverride.ofImage(image))));
+    return digests;
   }
 
   /** A registry request can take long, and an update must not undo a deployment in that time. */

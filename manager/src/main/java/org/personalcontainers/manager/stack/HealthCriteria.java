@@ -16,6 +16,7 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.spec.StackName;
 
 /**
@@ -60,8 +61,10 @@ record HealthCriteria(
         IngressCheck.of(file, revision.file().startsWith("app ")).stream()
             .filter(check -> !stopsService && !hasNoReplicas(file, check.service()))
             .toList();
+    // A service that runs once gets "failure_action: continue" by default.
     boolean optsOut =
         changed.stream()
+            .filter(service -> !new RenderedServices(file).runsOnce(service))
             .flatMap(
                 service -> file.deploySetting(service, "update_config", "failure_action").stream())
             .anyMatch(action -> !action.equals("rollback"));

@@ -93,7 +93,12 @@ record HealthVerdictWriter(ApiContext context, StackName name, DesiredStack.Runn
             .withLastGoodRevision(gate().fallback())
             .withGate(HealthGate.restoring(rollback));
     StackRevision marked = failed.rolledBack(Problem.describe(problems));
-    return proposal(state, restored, repository.replace(name, marked).stream().toList());
+    List<DocumentWrite> pins =
+        new VolumePins(repository.documents()).writes(name, fallback.stack());
+    return proposal(
+        state,
+        restored,
+        Stream.concat(repository.replace(name, marked).stream(), pins.stream()).toList());
   }
 
   private static ApiException notStored() {

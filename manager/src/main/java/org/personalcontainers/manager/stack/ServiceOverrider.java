@@ -3,6 +3,7 @@ package org.personalcontainers.manager.stack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.DeployStackResult;
@@ -16,6 +17,7 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.NameListFormatter;
 import org.personalcontainers.manager.cluster.RequestContext;
+import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
 
 /**
  * Deploys a new revision of a stack that differs from the running one only in the replicas, the
@@ -87,7 +89,7 @@ public record ServiceOverrider(ApiContext context, StackName name) {
     }
   }
 
-  /** Restarts jobs only if they are named, because they would run again. */
+  /** Restarts a service that runs once only if it is named, because it would run again. */
   public DeployStackResult restart(RestartStackRequest restart, RequestContext request)
       throws InterruptedException {
     StackRevision next = next(request);
@@ -97,7 +99,7 @@ public record ServiceOverrider(ApiContext context, StackName name) {
     List<ServiceName> services =
         named.isEmpty()
             ? next.services().keySet().stream()
-                .filter(service -> !rendered.mode(service).endsWith("-job"))
+                .filter(service -> !rendered.runsOnce(service))
                 .toList()
             : named;
     if (services.isEmpty()) {
@@ -110,6 +112,33 @@ public record ServiceOverrider(ApiContext context, StackName name) {
     String cause =
         "restart" + named.stream().map(service -> " " + service).collect(Collectors.joining());
     return submit(next.withOverrides(changes).withCause(cause), List.of(), request);
+  }
+
+  /**
+   * Records the images that a replaced revision ran, so that a rollback to it gets the same images
+   * although their tags have moved. Does nothing if the revision is the desired one again.
+   */
+  public void recordImages(int number, Map<ServiceName, ServiceOverride> images)
+      throws InterruptedException {
+    context.changeReadingStore(
+        state -> {
+          StackRepository repository = StackRepository.of(context);
+          Optional<StackRevision> desired =
+              StackRevisionRetention.of(context, state, name).current();
+          return new Proposal.Accepted(
+              state,
+              repository
+                  .find(name, number)
+                  .filter(old -> desired.filter(old::hasSameContent).isEmpty())
+                  .flatMap(old -> repository.replace(name, old.withOverrides(images)))
+                  .stream()
+                  .toList());
+        });
+  }
+
+  /** Returns the number of the revision that the next change is based on. */
+  public Optional<Integer> effectiveNumber() {
+    return new StackUpdater(context, name).effectiveRevision().map(StackRevision::number);
   }
 
   /** Returns a copy of the running revision with the next number. */

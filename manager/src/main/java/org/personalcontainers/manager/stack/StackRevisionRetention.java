@@ -78,14 +78,23 @@ public record StackRevisionRetention(
 
   /**
    * Returns the last revision that passed its health check. A restored revision passed it earlier.
+   * A revision that failed but was left running takes its place, because a rollback must not undo
+   * several deployments, which may have migrated data.
    */
   private Optional<Integer> lastHealthyRevision() {
     return desiredRunning()
         .flatMap(
             run ->
-                run.hasPassed() || run.rollback().isPresent()
+                run.hasPassed() || run.rollback().isPresent() || isLeftRunning(run)
                     ? stillRunning().or(this::current).map(StackRevision::number)
                     : run.gate().flatMap(HealthGate::fallback));
+  }
+
+  private static boolean isLeftRunning(DesiredStack.Running run) {
+    return run.gate()
+        .filter(gate -> gate.status() == HealthGate.Status.FAILED)
+        .flatMap(HealthGate::fallback)
+        .isPresent();
   }
 
   /** Swarm rolls back to whatever is being deployed now, whether or not it has started. */

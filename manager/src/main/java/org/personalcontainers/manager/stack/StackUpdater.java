@@ -51,8 +51,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     warnings.addAll(missingEmailWarnings(parsed.hostNames()));
     warnings.addAll(missingIngressWarnings(parsed.hostNames()));
     warnings.addAll(networkWarnings(parsed.revision()));
+    // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =
         effectiveRevision()
+            .filter(_ -> !request.file().startsWith("app "))
             .map(running -> running.updatedImagesFor(parsed.revision()))
             .orElseGet(TreeMap::new);
     updated.forEach(

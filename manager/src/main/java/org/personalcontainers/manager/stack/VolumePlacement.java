@@ -87,6 +87,11 @@ public record VolumePlacement(
       }
       NodeName node = chosen.get();
       used.add(node);
+      if (locations.isEmpty()) {
+        input.spec().nodes().keySet().stream()
+            .filter(other -> !found.containsKey(other))
+            .forEach(other -> warnings.add(uncheckedNodeWarning(group, other, node)));
+      }
       group.services().forEach(service -> nodes.put(service, node));
       locations.stream()
           .filter(location -> !location.node().equals(node))
@@ -213,6 +218,12 @@ public record VolumePlacement(
             + " constraints, so volume %s is empty whenever the service moves; add a constraint"
             + " such as node.hostname == NODE")
         .formatted(group.services().first(), group.volumes().first());
+  }
+
+  private static String uncheckedNodeWarning(Group group, NodeName unchecked, NodeName chosen) {
+    return ("service %s gets a new volume %s on %s, but %s is unreachable and may have data in a"
+            + " volume of that name; if it does, set the constraint node.hostname == %4$s")
+        .formatted(group.services().first(), group.volumes().first(), chosen, unchecked);
   }
 
   private String otherNodeWarning(Group group, Location location, NodeName chosen) {

@@ -145,6 +145,21 @@ class ImageUpdateControllerTest {
   }
 
   @Test
+  void rollbackRestoresDigestOfMovedTag() throws InterruptedException {
+    deploy("digest");
+    ImageReference first = new ImageReference("blog:1.0.0@sha256:" + "1".repeat(64));
+    for (String service : List.of("web", "worker")) {
+      stacks.observeService(
+          "blog", service, status -> status.image("blog:1.0.0").digest(first.digest()));
+    }
+    newest = latest("blog:1.0.0", "2");
+    check();
+    settle();
+    assertEquals(200, stacks.perform("blog", "rollback").status());
+    assertTrue(compose().contains(first.value()), compose());
+  }
+
+  @Test
   void notifyReportsOnceAndThenWritesNothing() throws InterruptedException {
     deploy("notify");
     check();

@@ -342,6 +342,43 @@ class HealthGateTest {
   }
 
   @Test
+  void neverUndoesUpdateThatWasLeftRunning() throws InterruptedException {
+    deployHealthy(1);
+    deploy(2);
+    crash("db");
+    advance(60);
+    assertGate(Status.FAILED, 2);
+    deploy(3);
+    crash("web");
+    advance(40);
+    assertEquals(2, gate().rollback().orElseThrow().to());
+  }
+
+  @Test
+  void serviceThatRunsOnceDoesNotPreventRollback() throws InterruptedException {
+    String file = FILE.replace("{image: 'db:%s'}", "{image: 'db:%s', restart: 'no'}");
+    deploy(file.formatted(1, 1));
+    advance(6);
+    deploy(file.formatted(2, 2));
+    respond(500);
+    advance(40);
+    assertEquals(1, gate().rollback().orElseThrow().to());
+  }
+
+  @Test
+  void rollbackRestoresNodeOfNamedVolume() throws InterruptedException {
+    String file =
+        "services: {db: {image: 'db:1', volumes: ['data:/d'], deploy: {%s}}}\nvolumes: {data: {}}";
+    deploy(file.formatted(""));
+    advance(6);
+    deploy(file.formatted("placement: {constraints: [node.hostname == pi2]}"));
+    crash("db");
+    advance(40);
+    assertEquals(
+        "pi1", new VolumePins(fixture.cluster().documents()).all().getFirst().node().value());
+  }
+
+  @Test
   void keepsUpdateOfServiceThatOptsOut() throws InterruptedException {
     deployHealthy(1);
     respond(503);

@@ -148,6 +148,13 @@ class VolumePlacementTest {
   }
 
   @Test
+  void warnsIfUnreachableNodeMayHaveNewVolume() throws InterruptedException {
+    nodesAreUnreachable();
+    List<String> warnings = deploy("shop", database(""));
+    assertTrue(warnings.getLast().contains("pi3 is unreachable and may have"), warnings::toString);
+  }
+
+  @Test
   void warnsIfEligibleNodesAreUnknown() throws InterruptedException {
     List<String> warnings =
         deploy("shop", database("placement: {constraints: [node.platform.arch == aarch64]}"));

@@ -59,6 +59,12 @@ public record RenderedServices(ComposeFile file) {
     return deploySetting(service, "mode").orElse("replicated");
   }
 
+  /** Returns whether the service is a job, or is never restarted after it exits. */
+  public boolean runsOnce(ServiceName service) {
+    return mode(service).endsWith("-job")
+        || file.deploySetting(service, "restart_policy", "condition").equals(Optional.of("none"));
+  }
+
   /** Returns empty unless the service's mode is "replicated". */
   public Optional<Integer> replicas(ServiceName service) {
     return mode(service).equals("replicated")
