@@ -89,7 +89,8 @@ record DebianFiles(RootFileSystem unpacked) {
     Path location = unpacked.resolve(path);
     Stream<Path> all =
         Files.isDirectory(location) ? HostFiles.list(location).stream() : Stream.of(location);
-    return all.filter(DebianFiles::isProgram)
+    return all.filter(Files::isRegularFile)
+        .filter(DebianFiles::isProgram)
         .map(file -> "/" + unpacked.root().relativize(file))
         .toList();
   }
