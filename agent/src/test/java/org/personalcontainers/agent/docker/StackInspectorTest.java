@@ -40,6 +40,7 @@ class StackInspectorTest extends StackDaemonFixture {
             .desired(2)
             .running(2)
             .version(41)
+            .replicas(Optional.of(2))
             .build();
     assertEquals(expected, web(service(2, NO_UPDATE)));
     assertEquals(4, daemon.requests().size());
