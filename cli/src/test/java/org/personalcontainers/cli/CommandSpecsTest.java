@@ -123,8 +123,11 @@ final class CommandSpecsTest {
         .orElseThrow();
   }
 
+  /** A sentence can name a command without its arguments. */
   private static void parse(CliCommand command, List<String> rest) {
-    CommandLine commandLine = new CommandLine(command.spec());
-    assertTrue(commandLine.parseArgs(rest.toArray(String[]::new)).errors().isEmpty());
+    if (!rest.isEmpty()) {
+      CommandLine commandLine = new CommandLine(command.spec());
+      assertTrue(commandLine.parseArgs(rest.toArray(String[]::new)).errors().isEmpty());
+    }
   }
 }

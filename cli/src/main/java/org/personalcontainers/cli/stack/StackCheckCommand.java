@@ -49,7 +49,7 @@ final class StackCheckCommand implements CliCommand {
     CommandSpec spec =
         HelpPage.of(
             this,
-            "pcctl stack check FILE|DIRECTORY|STACK|URL|- [OPTIONS]",
+            "pcctl stack check [FILE|DIRECTORY|STACK|URL|-] [OPTIONS]",
             List.of(
                 "Reports the same errors and warnings as pcctl stack deploy, and changes nothing."
                     + " Exits with 0 if the file is valid.",
@@ -69,15 +69,16 @@ final class StackCheckCommand implements CliCommand {
         .addPositional(
             CliOptions.positional(
                 0,
-                "1",
+                "0..1",
                 "FILE",
-                "Compose file, directory, https:// URL, built-in stack, or - for standard input"));
+                "Compose file, directory, https:// URL, built-in stack, or - for standard input"
+                    + " (default: the current directory)"));
   }
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
-    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, ""), console.in());
+    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, "."), console.in());
     StackName name =
         compose.name(
             Optional.<String>ofNullable(args.matchedOptionValue(StackDeployCommand.NAME, null))

@@ -29,7 +29,7 @@ final class StackDeployCommand implements CliCommand {
     CommandSpec spec =
         StackChangeFlow.helpPage(
             this,
-            "pcctl stack deploy FILE|DIRECTORY|STACK|URL|- [OPTIONS]",
+            "pcctl stack deploy [FILE|DIRECTORY|STACK|URL|-] [OPTIONS]",
             List.of(
                 "Variables are read from .env next to the file, --env-file and --set; later sources"
                     + " win.",
@@ -53,9 +53,10 @@ final class StackDeployCommand implements CliCommand {
         .addPositional(
             CliOptions.positional(
                 0,
-                "1",
+                "0..1",
                 "FILE",
-                "Compose file, directory, https:// URL, built-in stack, or - for standard input"));
+                "Compose file, directory, https:// URL, built-in stack, or - for standard input"
+                    + " (default: the current directory)"));
   }
 
   @Override

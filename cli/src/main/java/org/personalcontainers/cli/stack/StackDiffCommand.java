@@ -30,7 +30,7 @@ final class StackDiffCommand implements CliCommand {
     CommandSpec spec =
         HelpPage.of(
             this,
-            "pcctl stack diff FILE|DIRECTORY|STACK|URL|- [OPTIONS]",
+            "pcctl stack diff [FILE|DIRECTORY|STACK|URL|-] [OPTIONS]",
             List.of(
                 "Compares each service with the running stack, and the file with the last deployed"
                     + " file.",
@@ -47,14 +47,15 @@ final class StackDiffCommand implements CliCommand {
         .addPositional(
             CliOptions.positional(
                 0,
-                "1",
+                "0..1",
                 "FILE",
-                "Compose file, directory, https:// URL, built-in stack, or - for standard input"));
+                "Compose file, directory, https:// URL, built-in stack, or - for standard input"
+                    + " (default: the current directory)"));
   }
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, ""), console.in());
+    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, "."), console.in());
     StackName name =
         compose.name(Optional.ofNullable(args.matchedOptionValue(StackDeployCommand.NAME, null)));
     return StackChangeFlow.diff(
