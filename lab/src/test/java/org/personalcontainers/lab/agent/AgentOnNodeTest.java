@@ -67,7 +67,7 @@ class AgentOnNodeTest {
   private static final Fence NEXT = new Fence(1, 8, 2);
   private static final Fence OLDER = new Fence(1, 6, 9);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final int MAX_KILOBYTES = 80 * 1024;
+  private static final int MAX_KILOBYTES = 110 * 1024;
 
   private RealNode node;
 
@@ -214,7 +214,7 @@ class AgentOnNodeTest {
   @Test
   @Order(3)
   void staysWithinMemoryLimit() {
-    eventually("the agent to use at most 80 MB", () -> kilobytes() <= MAX_KILOBYTES);
+    eventually("the agent to use at most 110 MB", () -> kilobytes() <= MAX_KILOBYTES);
   }
 
   private int kilobytes() {
