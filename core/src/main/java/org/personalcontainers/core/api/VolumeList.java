@@ -21,7 +21,7 @@ public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
   /**
    * A named Docker volume on one node.
    *
-   * @param stack the stack that created it
+   * @param stack the stack that created it or is pinned to it
    * @param sizeBytes empty if Docker did not report it in time
    */
   public record NamedVolume(

@@ -16,10 +16,12 @@ import org.personalcontainers.manager.cluster.ApiContext;
 public record NamedVolumeView(ApiContext context) {
   public List<NamedVolume> all(PlanningInput input) {
     SortedMap<NodeName, DockerVolumes> reported = context.volumes().readAll(input, true);
+    List<VolumePins.Pin> pins = new VolumePins(context.cluster().documents()).all();
     List<NamedVolume> volumes = new ArrayList<>();
     reported.forEach(
-        (node, found) -> found.volumes().forEach(volume -> volumes.add(describe(node, volume))));
-    for (VolumePins.Pin pin : new VolumePins(context.cluster().documents()).all()) {
+        (node, found) ->
+            found.volumes().forEach(volume -> volumes.add(describe(node, volume, pins))));
+    for (VolumePins.Pin pin : pins) {
       if (!reported.containsKey(pin.node()) && input.spec().nodes().containsKey(pin.node())) {
         volumes.add(
             new NamedVolume(
@@ -34,11 +36,21 @@ public record NamedVolumeView(ApiContext context) {
     return volumes;
   }
 
-  private static NamedVolume describe(NodeName node, DockerVolumes.Volume volume) {
+  /** A volume that was created outside of a stack has no stack label. */
+  private static NamedVolume describe(
+      NodeName node, DockerVolumes.Volume volume, List<VolumePins.Pin> pins) {
     return new NamedVolume(
         volume.name(),
         node,
-        volume.stack(),
+        volume
+            .stack()
+            .or(
+                () ->
+                    pins.stream()
+                        .filter(
+                            pin -> pin.volume().equals(volume.name()) && pin.node().equals(node))
+                        .map(pin -> pin.stack().value())
+                        .findFirst()),
         volume.sizeBytes(),
         volume.inUse() ? NamedState.IN_USE : NamedState.UNUSED);
   }

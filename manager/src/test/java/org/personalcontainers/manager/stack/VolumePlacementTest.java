@@ -103,6 +103,7 @@ class VolumePlacementTest {
     List<String> warnings = deploy("shop", database(""));
     assertEquals("{shop_data=pi3}", pins("shop"));
     assertTrue(warnings.getFirst().endsWith("node.hostname == pi2"), warnings::toString);
+    assertEquals(Optional.of("shop"), listVolumes().getLast().stack());
   }
 
   @Test
@@ -112,7 +113,18 @@ class VolumePlacementTest {
     nodesAreUnreachable();
     deploy("shop", database(""));
     assertEquals("{shop_data=pi3}", pins("shop"));
+    assertEquals(
+        List.of(
+            new VolumeList.NamedVolume(
+                "shop_data",
+                new NodeName("pi3"),
+                Optional.of("shop"),
+                Optional.empty(),
+                VolumeList.NamedState.UNREACHABLE)),
+        listVolumes());
+  }
 
+  private List<VolumeList.NamedVolume> listVolumes() throws InterruptedException {
     ServerResponse listed =
         stacks
             .users()
@@ -124,15 +136,7 @@ class VolumePlacementTest {
                     new TreeMap<>(Map.of("named", "true")),
                     new byte[0],
                     new RemotePeer.LocalUser("anna", "pcctl")));
-    assertEquals(
-        List.of(
-            new VolumeList.NamedVolume(
-                "shop_data",
-                new NodeName("pi3"),
-                Optional.of("shop"),
-                Optional.empty(),
-                VolumeList.NamedState.UNREACHABLE)),
-        JsonCodec.of(VolumeList.class).read(listed.body()).named());
+    return JsonCodec.of(VolumeList.class).read(listed.body()).named();
   }
 
   @Test
