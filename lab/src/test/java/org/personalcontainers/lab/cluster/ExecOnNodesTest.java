@@ -44,7 +44,7 @@ class ExecOnNodesTest {
     worker = others.stream().filter(node -> !isManager(node)).findFirst().orElseThrow();
     worker.load(ImageStore.of(LabHome.fromEnvironment(), System.out::println).archive("httpd"));
     Files.writeString(
-        pi1.hostPath("/root/site.yml"),
+        pi1.hostPath("/srv/site.yml"),
         """
         services:
           web:
@@ -52,7 +52,7 @@ class ExecOnNodesTest {
             deploy: {placement: {constraints: [node.hostname == %s]}}
         """
             .formatted(worker.name()));
-    pi1.outputWithin(TIMEOUT, "pcctl", "stack", "deploy", "/root/site.yml", "--yes");
+    pi1.outputWithin(TIMEOUT, "pcctl", "stack", "deploy", "/srv/site.yml", "--yes");
     CommandLineOnNodesTest.install(laptop);
     String code =
         pi1.shell("pcctl user add anna --role deployer | awk '$1 == \"code\" { print $2 }'");
@@ -60,8 +60,13 @@ class ExecOnNodesTest {
         others.stream().filter(ExecOnNodesTest::isManager).findFirst().orElseThrow();
     Await.until(
         TIMEOUT, follower + " to serve the API", () -> follower.run("pcctl", "node", "ls").ok());
+    // Only the leader accepts an enrollment code. All later requests go to the follower.
     laptop.shell(
-        "echo %s | pcctl context add home https://%s:7670".formatted(code, follower.address()));
+        """
+        echo %s | pcctl context add home https://%s:7670 && cd ~/.config/pcctl/contexts/home &&
+        echo https://%s:7670 | tee url > managers
+        """
+            .formatted(code, pi1.address(), follower.address()));
     Await.until(
         TIMEOUT,
         "the follower to find the task",

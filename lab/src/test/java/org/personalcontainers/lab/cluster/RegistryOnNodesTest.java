@@ -197,7 +197,7 @@ class RegistryOnNodesTest {
           node.shell(
                   "grep -rls "
                       + PASSWORD
-                      + " /var/lib/personal-containers /root; ls -d"
+                      + " /var/lib/personal-containers ~; ls -d"
                       + " /run/personal-containers-login-* 2> /dev/null; true")
               .strip());
     }

@@ -24,7 +24,7 @@ class StackFilesOnNodesTest {
   private static final String SITE =
       """
       set -e
-      mkdir -p /root/site/html/sub; cd /root/site
+      mkdir -p /srv/site/html/sub; cd /srv/site
       printf local > html/index.html
       printf accent > "html/sub/$(printf 'caf\\303\\251')"
       head -c 1500000 /dev/urandom > html/sub/large.bin
@@ -47,7 +47,7 @@ class StackFilesOnNodesTest {
   private static final String DASHBOARDS =
       """
       set -e
-      mkdir -p /root/big; cd /root/big
+      mkdir -p /srv/big; cd /srv/big
       cat > compose.yml <<'END'
       services:
         web:
@@ -98,25 +98,25 @@ class StackFilesOnNodesTest {
   static void checkRelativeBindMounts(RealLab lab, RealNode client) {
     String html = "/opt/docker/services/site/html";
     client.shell(SITE);
-    CommandResult first = deploy(client, "/root/site");
+    CommandResult first = deploy(client, "/srv/site");
     assertTrue(first.out().contains(html), first.toString());
-    awaitServed(lab, client, "8080/html/index.html", "/root/site/html/index.html");
-    awaitServed(lab, client, "8080/html/sub/large.bin", "/root/site/html/sub/large.bin");
-    awaitServed(lab, client, "8080/html/sub/caf%C3%A9", "/root/site/html/sub/caf*");
-    awaitServed(lab, client, "8080/app.conf", "/root/site/app.conf");
+    awaitServed(lab, client, "8080/html/index.html", "/srv/site/html/index.html");
+    awaitServed(lab, client, "8080/html/sub/large.bin", "/srv/site/html/sub/large.bin");
+    awaitServed(lab, client, "8080/html/sub/caf%C3%A9", "/srv/site/html/sub/caf*");
+    awaitServed(lab, client, "8080/app.conf", "/srv/site/app.conf");
     assertEquals(
         "755 root docker",
         client.output("stat", "-c", "%a %U %G", html + "/sub/large.bin").strip());
     assertFalse(client.run("test", "-L", html + "/link").ok());
 
     client.shell(
-        "printf changed | tee /root/changed > "
+        "printf changed | tee /srv/changed > "
             + html
-            + "/index.html; printf two > /root/site/app.conf");
-    CommandResult second = deploy(client, "/root/site");
+            + "/index.html; printf two > /srv/site/app.conf");
+    CommandResult second = deploy(client, "/srv/site");
     assertTrue(second.err().contains("./html is not uploaded"), second.toString());
-    awaitServed(lab, client, "8080/app.conf", "/root/site/app.conf");
-    awaitServed(lab, client, "8080/html/index.html", "/root/changed");
+    awaitServed(lab, client, "8080/app.conf", "/srv/site/app.conf");
+    awaitServed(lab, client, "8080/html/index.html", "/srv/changed");
   }
 
   @Test
@@ -129,8 +129,8 @@ class StackFilesOnNodesTest {
     RealNode client = cluster.node("pi3");
     for (int revision = 1; revision <= 2; revision++) {
       client.shell(DASHBOARDS);
-      deploy(client, "/root/big");
-      awaitServed(cluster, client, "8081/d12", "/root/big/d12");
+      deploy(client, "/srv/big");
+      awaitServed(cluster, client, "8081/d12", "/srv/big/d12");
     }
 
     CommandResult removal = RetryingCli.run(client, "pcctl", "stack", "rm", "big", "--yes");
