@@ -105,7 +105,8 @@ class RealStackContractTest extends StackContract {
     deployAndAwait(node, WEB_ONLY);
     ServiceStatus web = awaitTaskError(node, WEB, "cannot pull image example.org/nothing:1");
     assertEquals(0, web.running());
-    assertTrue(web.error().orElseThrow().endsWith("(on " + node.name() + ")"));
+    String error = web.error().orElseThrow();
+    assertTrue(error.contains("example.org/nothing:1 (on " + node.name() + "): "), error);
   }
 
   @Test
