@@ -14,6 +14,7 @@ import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.output.ByteSizes;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.cli.output.TextTable;
@@ -29,7 +30,6 @@ import picocli.CommandLine.ParseResult;
 final class TopCommand implements ApiGetCommand<ClusterUsage> {
   private static final String NO_STREAM = "--no-stream";
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
-  private static final double MIB = 1 << 20;
   private static final double GIB = 1 << 30;
 
   @Override
@@ -138,16 +138,12 @@ final class TopCommand implements ApiGetCommand<ClusterUsage> {
                     List.of(
                         service.name().value(),
                         format("%.1f%%", service.cpuMillicores() / 10.0),
-                        size(service.memoryUsedBytes()),
+                        ByteSizes.format(service.memoryUsedBytes()),
                         String.valueOf(service.containers()),
                         service.nodes().stream()
                             .map(NodeName::value)
                             .collect(Collectors.joining(",")))));
     return new TextTable(rows);
-  }
-
-  private static String size(long bytes) {
-    return bytes < GIB ? format("%.1f MiB", bytes / MIB) : format("%.2f GiB", bytes / GIB);
   }
 
   private static String format(String pattern, double value) {
