@@ -206,6 +206,18 @@ final class RelativeBindMountTest extends ShopStackFixture {
   }
 
   @Test
+  void pipedFileCannotMountOutsideTheCurrentDirectory() throws IOException {
+    file("home/.ssh/key", "private");
+    String compose = "services: {web: {image: a, volumes: ['~/.ssh:/keys']}}";
+
+    CliResult result = fixture.piped(compose, "stack", "deploy", "-", "--name=shop", "--no-wait");
+
+    assertEquals(ExitCode.INVALID_INPUT, result.code(), result.err());
+    assertTrue(result.err().contains("outside the current directory"), result.err());
+    assertEquals(List.of(), pieces);
+  }
+
+  @Test
   void checkRejectsFilesThatExceedLimitAfterCompression() throws IOException {
     byte[] noise = new byte[400_000];
     new Random(1).nextBytes(noise);

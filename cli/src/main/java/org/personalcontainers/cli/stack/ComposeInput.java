@@ -195,9 +195,13 @@ public record ComposeInput(
   }
 
   /** A file from a pipe may be a download, so it must not read files such as ~/.ssh/id_rsa. */
+  boolean mayReadOutsideDirectory() {
+    return defaultName.isPresent();
+  }
+
   private Path resolve(LocalFilePath path) {
     Path parent = directory.orElseThrow(() -> localFilesUnavailable(path));
-    if (path.isOutside() && defaultName.isEmpty()) {
+    if (path.isOutside() && !mayReadOutsideDirectory()) {
       throw CliException.invalidInput(
           locate(path)
               + " references "

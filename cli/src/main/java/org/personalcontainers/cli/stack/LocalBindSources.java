@@ -66,6 +66,14 @@ record LocalBindSources(ComposeInput compose, CliConsole console) {
 
   private BindSource describe(BindSourcePath source, Path path) throws IOException {
     PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
+    if (source.isOutside() && !compose.mayReadOutsideDirectory()) {
+      throw CliException.invalidInput(
+          compose.label()
+              + " mounts "
+              + source
+              + ", which is outside the current directory\n"
+              + "Save the compose file and deploy it by its path.");
+    }
     if (attributes.isRegularFile()) {
       return new BindSource(
           attributes.permissions().contains(PosixFilePermission.OWNER_EXECUTE)

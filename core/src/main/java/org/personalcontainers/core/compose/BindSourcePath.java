@@ -70,6 +70,11 @@ public record BindSourcePath(String value) implements Comparable<BindSourcePath>
     return path;
   }
 
+  /** Returns whether the path is outside the directory of the compose file. */
+  public boolean isOutside() {
+    return !(value + "/").startsWith("./");
+  }
+
   /** Returns the key of the config that replaces this file, such as {@code app.conf-1a2b3c}. */
   public ResourceName configKey() {
     String name = value.substring(value.lastIndexOf('/') + 1).replaceAll("[^A-Za-z0-9._-]", "_");
