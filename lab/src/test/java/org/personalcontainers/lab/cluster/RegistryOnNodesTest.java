@@ -158,7 +158,8 @@ class RegistryOnNodesTest {
     CommandResult result = deployOnAllNodes("1.0.0", "");
     assertFalse(result.ok(), result.text());
     awaitOutput("authentication is required by " + registry, "pcctl", "stack", "ps", "shop");
-    assertTrue(login("wrong").text().contains("rejected the user name or password"));
+    String rejected = login("wrong").err();
+    assertTrue(rejected.contains("rejected the user name or password"), rejected);
   }
 
   @Test
