@@ -2,6 +2,7 @@ package org.personalcontainers.lab.real;
 
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -17,6 +18,9 @@ final class RealNodesExtension implements BeforeAllCallback, ParameterResolver {
 
   @Override
   public void beforeAll(ExtensionContext context) {
+    if (runningLab().isPresent()) {
+      return;
+    }
     RealNodes settings = context.getRequiredTestClass().getAnnotation(RealNodes.class);
     RealLab lab = RealLab.of(LabHome.fromEnvironment(), uniqueName(), System.out::println);
     lab.bindToCurrentProcess();
@@ -35,8 +39,14 @@ final class RealNodesExtension implements BeforeAllCallback, ParameterResolver {
 
   @Override
   public RealLab resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    return Objects.requireNonNull(
-        context.getStore(NAMESPACE).get(RealLab.class, RealLab.class), "the lab of this class");
+    RealLab own = context.getStore(NAMESPACE).get(RealLab.class, RealLab.class);
+    return runningLab().orElseGet(() -> Objects.requireNonNull(own, "the lab of this class"));
+  }
+
+  /** Returns the lab that -Dlab=NAME selects. It is neither created nor removed. */
+  private static Optional<RealLab> runningLab() {
+    return Optional.ofNullable(System.getProperty("lab"))
+        .map(name -> RealLab.of(LabHome.fromEnvironment(), new LabName(name), System.out::println));
   }
 
   static LabName uniqueName() {
