@@ -9,6 +9,7 @@ import org.personalcontainers.lab.real.DebianMirror;
 import org.personalcontainers.lab.real.HostCommand;
 import org.personalcontainers.lab.real.HostFiles;
 import org.personalcontainers.lab.real.LabException;
+import org.personalcontainers.lab.real.LabLock;
 
 /**
  * Downloads Debian packages with the host's apt and mirror. It uses separate package lists, because
@@ -18,12 +19,17 @@ record DebianDownloader(Path home, CpuArchitecture architecture) {
   private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
   private static final Path KEYRING = Path.of("/usr/share/keyrings/debian-archive-keyring.gpg");
 
+  /** For packages that Debian has since removed, such as Netdata. */
+  private static final String PREVIOUS_SUITE = "bookworm";
+
   /**
    * Downloads and unpacks the packages and their dependencies without running maintainer scripts.
    */
   DebianFiles unpack(List<String> packages, Path scratch) {
     Path archives = scratch.resolve("archives");
-    fetch(packages, archives);
+    try (LabLock _ = LabLock.packageLists(home)) {
+      fetch(packages, archives);
+    }
     RootFileSystem tree = RootFileSystem.create(scratch.resolve("debian"));
     HostFiles.list(archives).stream()
         .filter(file -> file.toString().endsWith(".deb"))
@@ -64,10 +70,10 @@ record DebianDownloader(Path home, CpuArchitecture architecture) {
   private void update() {
     HostFiles.createDirectory(home.resolve("state/lists/partial"));
     HostFiles.createDirectory(home.resolve("cache"));
+    String source = "deb [signed-by=%s] %s ".formatted(KEYRING, DebianMirror.ofHost());
     HostFiles.write(
         home.resolve("sources.list"),
-        "deb [signed-by=%s] %s %s main"
-            .formatted(KEYRING, DebianMirror.ofHost(), DebianMirror.SUITE));
+        source + DebianMirror.SUITE + " main\n" + source + PREVIOUS_SUITE + " main");
     CommandResult result = apt(List.of("update"));
     if (!result.ok()) {
       throw new LabException(

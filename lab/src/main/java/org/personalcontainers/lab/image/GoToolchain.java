@@ -66,6 +66,7 @@ record GoToolchain(Path program) {
                 "build",
                 "-trimpath",
                 "-buildvcs=false",
+                "-tags=" + String.join(",", module.tags()),
                 "-ldflags",
                 module.linkerFlags(),
                 "-o",

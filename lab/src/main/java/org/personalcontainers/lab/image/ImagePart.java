@@ -16,6 +16,7 @@ sealed interface ImagePart {
    * A Go module, built like its upstream release, without cgo.
    *
    * @param sum the hash from Go's checksum database
+   * @param tags the build tags
    * @param programs the packages to build, such as ./cmd/podinfo
    * @param files source files to copy unchanged
    */
@@ -24,12 +25,24 @@ sealed interface ImagePart {
       String version,
       String sum,
       String linkerFlags,
+      List<String> tags,
       List<FileCopy> programs,
       List<FileCopy> files)
       implements ImagePart {
     public GoModule {
+      tags = List.copyOf(tags);
       programs = List.copyOf(programs);
       files = List.copyOf(files);
+    }
+
+    GoModule(
+        String module,
+        String version,
+        String sum,
+        String linkerFlags,
+        List<FileCopy> programs,
+        List<FileCopy> files) {
+      this(module, version, sum, linkerFlags, List.of(), programs, files);
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class ImageStore {
     if (Files.exists(archive)) {
       return archive;
     }
-    try (LabLock _ = LabLock.images(home, progress)) {
+    try (LabLock _ = LabLock.image(home, recipe.name().fileName(), progress)) {
       // The previous lock holder may have built it.
       if (!Files.exists(archive)) {
         progress.report(

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.personalcontainers.lab.real.HostFiles;
 
-/** Builds images in a scratch directory, one at a time. */
+/** Builds images in a scratch directory of their own. */
 record LocalImageBuilder(Path home, CpuArchitecture architecture) implements ImageBuilder {
   @Override
   public void build(ImageRecipe recipe, Path archive) {
-    Path scratch = home.resolve("build");
+    Path scratch = home.resolve("build-" + recipe.name().fileName());
     HostFiles.deleteTree(scratch);
     RootFileSystem tree = RootFileSystem.create(scratch.resolve("tree"));
     DebianFiles debian = fromDebian(recipe.packages(), scratch);

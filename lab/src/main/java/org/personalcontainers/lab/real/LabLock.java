@@ -36,12 +36,18 @@ public final class LabLock implements AutoCloseable {
         home.lock(), () -> progress.report("Waiting for another lab to be created or removed."));
   }
 
-  /** Locks the image store for a build. */
-  public static LabLock images(LabHome home, ProgressReporter progress) {
+  /** Locks one image for a build. */
+  public static LabLock image(LabHome home, String fileName, ProgressReporter progress) {
     HostFiles.createDirectory(home.images());
     return acquire(
-        home.images().resolve("lock"),
-        () -> progress.report("Waiting for another process to finish building images."));
+        home.images().resolve(fileName + ".lock"),
+        () -> progress.report("Waiting for another process to finish building this image."));
+  }
+
+  /** Locks the Debian package lists that all image builds share. */
+  public static LabLock packageLists(Path directory) {
+    HostFiles.createDirectory(directory);
+    return acquire(directory.resolve("lock"), () -> {});
   }
 
   /** Locks the network of one lab. */
