@@ -1,10 +1,12 @@
 package org.personalcontainers.lab.commands;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.cluster.DemoApp;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
+import org.personalcontainers.lab.real.LabDockerVersion;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.RealLab;
 import picocli.CommandLine.Command;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  ./pcctl lab up",
       "  ./pcctl lab up --demo",
+      "  ./pcctl lab up --docker 28",
       "  ./pcctl lab up --bare --nodes 5 --plain-host mallory --lab second"
     })
 public final class LabUpCommand implements Callable<Integer> {
@@ -48,6 +51,12 @@ public final class LabUpCommand implements Callable<Integer> {
       description = "Add a machine without the packages to the network; can be repeated.")
   private List<NodeName> plainHosts = List.of();
 
+  @Option(
+      names = "--docker",
+      paramLabel = "VERSION",
+      description = "Docker Engine of new nodes: 26 or 28 (default: the last choice, or 26).")
+  private Optional<String> docker = Optional.empty();
+
   @Override
   public Integer call() {
     if (demo && bare) {
@@ -56,7 +65,7 @@ public final class LabUpCommand implements Callable<Integer> {
     }
     long start = System.nanoTime();
     RealLab lab = labOption.lab();
-    lab.up(nodes, plainHosts);
+    lab.up(nodes, plainHosts, docker.map(LabDockerVersion::parse));
     lab.nodes().forEach(node -> System.out.println("  " + node.name() + "  " + node.address()));
     if (!bare) {
       bootstrapCluster(lab);

@@ -21,6 +21,14 @@ record LabDirectory(LabName name, Path path) {
     HostFiles.write(path.resolve("subnet"), Integer.toString(subnet.number()));
   }
 
+  Optional<LabDockerVersion> dockerVersion() {
+    return HostFiles.read(path.resolve("docker")).map(LabDockerVersion::parse);
+  }
+
+  void save(LabDockerVersion version) {
+    HostFiles.write(path.resolve("docker"), version.toString());
+  }
+
   Optional<OwnerProcess> owner() {
     return HostFiles.read(path.resolve("process")).map(OwnerProcess::parse);
   }

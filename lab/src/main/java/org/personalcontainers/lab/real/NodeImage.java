@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Builds the system disk that every node starts from, once per recipe: a complete Debian on ext4.
@@ -46,20 +47,42 @@ final class NodeImage {
     }
   }
 
-  /**
-   * Returns a system disk with the given packages installed, or the plain disk if there are none.
-   */
-  Path withPackages(BuiltPackages packages, ProgressReporter progress) {
-    if (packages.files().isEmpty()) {
-      return plain();
-    }
-    Path disk = pool.baseImages().resolve(recipe.hash() + "-" + packages.hash() + ".img");
+  /** Returns a system disk with the given Docker version and packages installed. */
+  Path withPackages(LabDockerVersion docker, BuiltPackages packages, ProgressReporter progress) {
+    Path base =
+        switch (docker) {
+          case V26 -> plain();
+          case V28 ->
+              derive(plain(), recipe.docker28Hash(), "Docker 28", this::installDocker28, progress);
+        };
+    return packages.files().isEmpty()
+        ? base
+        : derive(base, packages.hash(), packages.toString(), packages::installInto, progress);
+  }
+
+  /** Returns a cached copy of the base disk, on whose mounted tree the installer has run. */
+  private Path derive(
+      Path base,
+      String hash,
+      String software,
+      Consumer<Path> installer,
+      ProgressReporter progress) {
+    Path disk =
+        base.resolveSibling(base.getFileName().toString().replace(".img", "-" + hash + ".img"));
     if (!Files.exists(disk)) {
-      progress.report("Installing " + packages + " on the nodes' system disk.");
-      install(packages, disk);
+      progress.report("Installing " + software + " on the nodes' system disk.");
+      install(base, installer, disk);
       disks.evictOldest(plain(), Instant.now());
     }
     return disks.markUsed(disk, Instant.now());
+  }
+
+  private void installDocker28(Path tree) {
+    Path script = home.build().resolve("docker-28.sh");
+    HostFiles.write(script, recipe.docker28Script());
+    HostCommand.of("sh", script.toString(), tree.toString(), DebianMirror.ofHost())
+        .withTimeout(BUILD_TIMEOUT)
+        .runChecked();
   }
 
   private void build(ProgressReporter progress) {
@@ -155,15 +178,15 @@ final class NodeImage {
     clearBuild();
   }
 
-  private void install(BuiltPackages packages, Path disk) {
+  private void install(Path base, Consumer<Path> installer, Path disk) {
     clearBuild();
     Path temporary = pool.baseImages().resolve(".fresh.img");
-    DiskPool.copy(plain(), temporary);
+    DiskPool.copy(base, temporary);
     HostFiles.createDirectory(tree());
     HostCommand.of("mount", "-o", "loop", temporary.toString(), tree().toString()).runChecked();
     try {
       HostCommand.of("mount", "-t", "proc", "proc", tree().resolve("proc").toString()).runChecked();
-      packages.installInto(tree());
+      installer.accept(tree());
     } finally {
       clearBuild();
     }

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Objects;
 
 /** The inputs of the node image, identified by their hash. */
-record NodeImageRecipe(String buildScript, String initScript) {
+record NodeImageRecipe(String buildScript, String initScript, String docker28Script) {
   static NodeImageRecipe current() {
-    return new NodeImageRecipe(resource("build-tree.sh"), resource("lab-init"));
+    return new NodeImageRecipe(
+        resource("build-tree.sh"), resource("lab-init"), resource("docker-28.sh"));
   }
 
   String suite() {
@@ -30,6 +31,11 @@ record NodeImageRecipe(String buildScript, String initScript) {
   /** Returns the hash of the boot image's inputs, which include a shell from the system disk. */
   String bootImageHash() {
     return hashOfTexts(List.of(hash(), initScript));
+  }
+
+  /** Returns the hash of the inputs of the system disk with Docker 28. */
+  String docker28Hash() {
+    return hashOfTexts(List.of(hash(), docker28Script));
   }
 
   private static String hashOfTexts(List<String> texts) {

@@ -37,15 +37,27 @@ public final class RealLab implements AutoCloseable {
     return directory.name();
   }
 
-  /** Creates the missing nodes and plain hosts, and boots those that are off. */
+  /**
+   * Creates the missing nodes and plain hosts, and boots those that are off. The system property
+   * {@code lab.docker} selects their Docker version.
+   */
   public void up(int nodes, Collection<NodeName> plainHosts) {
+    up(
+        nodes,
+        plainHosts,
+        Optional.ofNullable(System.getProperty("lab.docker")).map(LabDockerVersion::parse));
+  }
+
+  /** A Docker version applies to all nodes that are created or wiped from now on. */
+  public void up(int nodes, Collection<NodeName> plainHosts, Optional<LabDockerVersion> docker) {
     LabLayout layout = new LabLayout(nodes, List.copyOf(plainHosts));
     HostPrerequisites.ensure(progress);
     Path baseImage;
     try (LabLock _ = LabLock.home(home, progress)) {
       register();
       image.ensureBuilt(progress);
-      baseImage = image.withPackages(BuiltPackages.fromCheckout(), progress);
+      docker.ifPresent(directory::save);
+      baseImage = nodeDisk();
       network().create();
     }
     layout.assignSlots(directory);
@@ -278,11 +290,16 @@ public final class RealLab implements AutoCloseable {
     return switch (node.kind()) {
       case NODE -> {
         try (LabLock _ = LabLock.home(home, progress)) {
-          yield image.withPackages(BuiltPackages.fromCheckout(), progress);
+          yield nodeDisk();
         }
       }
       case PLAIN_HOST -> image.plain();
     };
+  }
+
+  private Path nodeDisk() {
+    LabDockerVersion docker = directory.dockerVersion().orElse(LabDockerVersion.V26);
+    return image.withPackages(docker, BuiltPackages.fromCheckout(), progress);
   }
 
   private RealNode node(NodeSlot slot, LabSubnet subnet) {
