@@ -48,12 +48,15 @@ public final class DockerApiClient {
   static final DockerApiResponse EMPTY = new DockerApiResponse.Ok(MissingNode.getInstance());
 
   /**
-   * The API version of Docker Engine 25. It is older than Debian 13's engine, and the oldest
-   * version that newer engines support.
+   * The API version of Docker Engine 25, the oldest supported engine. Docker 29.0 accepts no older
+   * version.
    */
   private static final String API_VERSION = "1.44";
 
   private static final String PATH_PREFIX = "/v" + API_VERSION;
+
+  private static final String ENGINE_TOO_OLD =
+      "Docker Engine is too old; upgrade docker.io or docker-ce to version 25 or newer";
 
   /**
    * Reads neither the environment nor a config file. The mapper is shared, because the default
@@ -375,6 +378,9 @@ public final class DockerApiClient {
   static String message(String text) {
     try {
       String message = JSON.readTree(text).path("message").asText();
+      if (message.startsWith("client version " + API_VERSION + " is too new")) {
+        return ENGINE_TOO_OLD;
+      }
       return message.isEmpty() ? text.strip() : message;
     } catch (JsonProcessingException e) {
       return text.strip();

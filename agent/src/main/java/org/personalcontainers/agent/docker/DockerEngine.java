@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.locks.Lock;
@@ -80,6 +81,7 @@ public final class DockerEngine implements DockerDaemon {
   private final StackOperations stacks;
   private final StackInspector stackInspector;
   private final JoiningNodeTracker joiningNodes = new JoiningNodeTracker(System::nanoTime);
+  private volatile Optional<String> engineVersion = Optional.empty();
 
   /**
    * Creates a client.
@@ -141,11 +143,17 @@ public final class DockerEngine implements DockerDaemon {
     return infoCache.unlessChanging(
         () ->
             raftPanicDetector.orDetectPanic(
-                DockerResults.toFact(
-                    infoCache.get(),
-                    "/info",
-                    actual ->
-                        initTracker.verify(actual, SwarmMembershipParser.parse(actual, root)))));
+                DockerResults.toFact(infoCache.get(), "/info", this::readInfo)));
+  }
+
+  private Fact<SwarmMembership> readInfo(JsonNode info) {
+    engineVersion = Optional.ofNullable(info.path("ServerVersion").textValue());
+    return initTracker.verify(info, SwarmMembershipParser.parse(info, root));
+  }
+
+  @Override
+  public Optional<String> version() {
+    return engineVersion;
   }
 
   /**

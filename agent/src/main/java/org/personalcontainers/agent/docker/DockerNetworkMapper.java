@@ -172,11 +172,7 @@ final class DockerNetworkMapper {
   }
 
   private static ObjectNode baseRequest(NetworkName name, String driver) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("Name", name.value())
-        .put("CheckDuplicate", true)
-        .put("Driver", driver);
+    return JsonNodeFactory.instance.objectNode().put("Name", name.value()).put("Driver", driver);
   }
 
   /** Returns whether an existing network matches the desired one. */

@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.docker;
 
+import static java.util.function.Predicate.not;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +34,9 @@ final class DockerStackDeployCommand {
           "-i",
           "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
           "DOCKER_HOST=unix:///run/docker.sock");
+  private static final String DETACH = "--detach=true";
   private static final List<String> DEPLOY =
-      List.of("docker", "stack", "deploy", "--detach=true", "--resolve-image", "never", "-c", "-");
+      List.of("docker", "stack", "deploy", DETACH, "--resolve-image", "never", "-c", "-");
 
   /**
    * Errors that depend on the swarm's current state and not on the compose file. For example, a
@@ -43,7 +46,8 @@ final class DockerStackDeployCommand {
   private static final Pattern TRANSIENT_ERROR =
       Pattern.compile(
           "does not have a leader|lost leader|update out of sequence|not a swarm manager|needs to"
-              + " be unlocked|Cannot connect to the Docker daemon|error during connect|context"
+              + " be unlocked|Cannot connect to the Docker daemon|failed to connect to the"
+              + " docker API|error during connect|context"
               + " (deadline exceeded|canceled)|DeadlineExceeded|connection"
               + " (refused|reset)|transport is closing|i/o timeout|\\bEOF$|network \\S+ not"
               + " found|code ="
@@ -108,7 +112,14 @@ final class DockerStackDeployCommand {
     argv.add("DOCKER_CONFIG=" + configDirectory);
     argv.addAll(DEPLOY);
     argv.addAll(List.of(arguments));
-    return switch (runner.run(TIMEOUT, argv, stack.compose())) {
+    CommandRunner.Result result = runner.run(TIMEOUT, argv, stack.compose());
+    // The CLI of Docker 25 does not have this option, and always detaches.
+    if (result instanceof CommandRunner.Exited(_, _, String stderr)
+        && stderr.startsWith("unknown flag: --detach")) {
+      result =
+          runner.run(TIMEOUT, argv.stream().filter(not(DETACH::equals)).toList(), stack.compose());
+    }
+    return switch (result) {
       case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
           new DaemonResult.Done();
       case CommandRunner.Exited(int exitCode, String output, String stderr) ->

@@ -13,15 +13,17 @@ import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.status.ServiceStatus;
 
 /**
- * Explains task errors that the image causes. Swarm reports every failed pull as "No such image",
+ * Explains task errors that the image causes. Swarm reports most failed pulls as "No such image",
  * and a program for another architecture only by its exit code.
  *
  * @param nodes the response to {@code GET /nodes}
  * @param registryResults returns the registry's last response for an image
  */
 record ImageErrors(JsonNode nodes, Function<String, Optional<RegistryResponse>> registryResults) {
+  /** Docker 29 passes on the registry's error if the registry requires a login. */
   private static final Pattern PULL_FAILED =
-      Pattern.compile("No such image|was found but (does not|its platform)");
+      Pattern.compile(
+          "No such image|was found but (does not|its platform)|^error from registry:|^unauthorized:");
 
   /** The platforms that each kernel architecture can run, the native one first. */
   private static final Map<String, List<String>> PLATFORMS =

@@ -23,6 +23,10 @@ import org.personalcontainers.core.status.MachineStatus.MemoryLimits;
 /** Reads facts about the machine: memory, kernel, clock and disks. */
 final class MachineInspector {
   private static final HostPath DOCKER = new HostPath("/var/lib/docker");
+
+  /** New installations of Docker 29 store images and container layers here. */
+  private static final HostPath CONTAINERD = new HostPath("/var/lib/containerd");
+
   private static final List<String> MODULES = List.of("fuse", "macvlan", "nf_tables", "vxlan");
   private static final Pattern MEMORY = Pattern.compile("MemTotal:\\s+([0-9]+) kB");
   private static final String TIMESYNC = "/run/systemd/timesync";
@@ -116,6 +120,7 @@ final class MachineInspector {
       docker = Objects.requireNonNull(docker.getParent());
     }
     addDisk(disks, DOCKER, docker);
+    addDisk(disks, CONTAINERD, files.resolve(CONTAINERD.value()));
     roots.forEach(root -> addDisk(disks, root, files.resolve(root.value())));
     return disks;
   }

@@ -35,6 +35,7 @@ public final class SequentialStatusCollector {
         gluster.pool(),
         gluster.volumes(),
         host.bricks(),
-        host.mounts());
+        host.mounts(),
+        docker.version());
   }
 }

@@ -35,6 +35,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   private final NodeName node;
+  private final DockerDaemon docker;
   private final FactProbe<HostStatus> host;
   private final FactProbe<MachineStatus> machine;
   private final FactProbe<SwarmMembership> membership;
@@ -52,6 +53,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
       HostSystem system,
       Executor executor) {
     this.node = node;
+    this.docker = docker;
     this.host = new FactProbe<>("the operating system", TIMEOUT, executor, system::status);
     this.machine = new FactProbe<>("the machine", TIMEOUT, executor, system::machine);
     this.membership = new FactProbe<>("Docker", TIMEOUT, executor, docker::membership);
@@ -84,6 +86,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
         poolResult.get(),
         volumesResult.get(),
         bricksResult.get(),
-        mountsResult.get());
+        mountsResult.get(),
+        docker.version());
   }
 }

@@ -90,6 +90,25 @@ class ColdStartTest {
   }
 
   @Test
+  void reportsEngineVersionWithoutLeader() {
+    stubNoLeader("pending");
+    assertEquals(Optional.empty(), docker.version());
+    docker.membership();
+    assertEquals(Optional.of("26.1.5+dfsg1"), docker.version());
+  }
+
+  @Test
+  void asksForUpgradeOfDocker24() {
+    String tooNew =
+        message("client version 1.44 is too new. Maximum supported API version is 1.43");
+    daemon.stub("GET /_ping", 400, tooNew).stub("GET /info", 400, tooNew);
+    assertEquals(
+        Fact.unknown(
+            "Docker Engine is too old; upgrade docker.io or docker-ce to version 25 or newer"),
+        docker.membership());
+  }
+
+  @Test
   void managerThatLostLeaderStaysMember() {
     stubNoLeader("active");
     SwarmNodeId id = new SwarmNodeId("l61xkwrbtzm3swhfpt16dkdus");

@@ -67,6 +67,14 @@ class DockerStackDeployCommandTest {
   }
 
   @Test
+  void retriesWithoutDetachOptionForDocker25() {
+    deploy("unknown flag: --detach\nSee 'docker stack deploy --help'.\n");
+    assertEquals(
+        List.of(true, false),
+        commands.stream().map(argv -> argv.contains("--detach=true")).toList());
+  }
+
+  @Test
   void runsWithEmptyEnvironment() {
     deploy("");
     assertEquals(List.of("env", "-i"), commands.getFirst().subList(0, 2));
@@ -116,6 +124,9 @@ class DockerStackDeployCommandTest {
             + " DeadlineExceeded desc = context deadline exceeded",
         "failed to update service blog_web: Error response from daemon: rpc error: code = NotFound"
             + " desc = service 1 not found",
+        "failed to connect to the docker API at unix:///run/docker.sock; check if the path is"
+            + " correct and if the daemon is running: dial unix /run/docker.sock: connect: no such"
+            + " file or directory",
         "error during connect: Get \"http://%2Frun%2Fdocker.sock/v1.45/info\": EOF",
       })
   void reportsTransientErrorAsUnknownOutcome(String stderr) {

@@ -162,6 +162,15 @@ class RegistryCredentialsTest extends StackDaemonFixture {
   }
 
   @Test
+  void explainsAuthenticationErrorsOfDocker29() {
+    daemon.stub(INSPECT, 401, "{\"message\":\"unauthorized: authentication required\"}");
+    for (String prefix : List.of("error from registry", "unauthorized")) {
+      String error = errorAfterInspection(NO_IMAGE.replace("No such image", prefix));
+      assertTrue(error.contains("pcctl registry login docker.io"), error);
+    }
+  }
+
+  @Test
   void namesWrongArchitectureOnlyIfNodeCannotRunImage() {
     String manifest = "{\"Platforms\":[{\"os\":\"linux\",\"architecture\":\"%s\"}]}";
     String exited = "\"State\":\"failed\",\"Err\":\"task: non-zero exit (1)\"";

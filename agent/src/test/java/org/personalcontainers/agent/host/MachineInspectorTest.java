@@ -67,6 +67,14 @@ class MachineInspectorTest {
   }
 
   @Test
+  void reportsDiskOfContainerdImageStore() throws IOException {
+    Files.createDirectories(root.resolve("var/lib/containerd"));
+    assertEquals(
+        Set.of(new HostPath("/var/lib/containerd"), new HostPath("/var/lib/docker")),
+        inspect().disks().keySet());
+  }
+
+  @Test
   void readsMemoryLimitSupportFromCgroupV1AndV2() throws IOException {
     assertInstanceOf(Fact.Unknown.class, inspect().limits());
     write("proc/cgroups", "#subsys_name\thierarchy\tnum\tenabled\nmemory\t0\t86\t0\n");

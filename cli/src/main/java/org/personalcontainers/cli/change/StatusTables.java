@@ -117,7 +117,22 @@ public final class StatusTables {
         && status.nodes().stream().allMatch(node -> node.activities().isEmpty());
   }
 
+  /** Like the node table of the cluster status, with each node's version of Docker Engine. */
+  public static TextTable nodesWithEngine(List<ClusterStatus.Node> nodes) {
+    List<List<String>> rows = nodeRows(nodes);
+    for (int i = 0; i < rows.size(); i++) {
+      List<String> row = new ArrayList<>(rows.get(i));
+      row.add(row.size() - 1, i == 0 ? "ENGINE" : nodes.get(i - 1).engineVersion().orElse("-"));
+      rows.set(i, row);
+    }
+    return new TextTable(rows);
+  }
+
   public static TextTable nodes(List<ClusterStatus.Node> nodes) {
+    return new TextTable(nodeRows(nodes));
+  }
+
+  private static List<List<String>> nodeRows(List<ClusterStatus.Node> nodes) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NODE", "ADDRESS", "ROLE", "AVAILABILITY", "STATUS"));
     for (ClusterStatus.Node node : nodes) {
@@ -129,7 +144,7 @@ public final class StatusTables {
               node.availability().map(StatusTables::lowerCase).orElse("-"),
               state(node)));
     }
-    return new TextTable(rows);
+    return rows;
   }
 
   private static String lowerCase(Enum<?> constant) {

@@ -42,7 +42,8 @@ final class NodeListCommand implements ApiGetCommand<NodeList> {
 
   @Override
   public List<TextTable> tables(NodeList response) {
-    return List.of(StatusTables.nodes(response.nodes()), pendingNodes(response.pending()));
+    return List.of(
+        StatusTables.nodesWithEngine(response.nodes()), pendingNodes(response.pending()));
   }
 
   private static TextTable pendingNodes(List<NodeList.PendingNode> pending) {

@@ -52,7 +52,7 @@ final class NodeShowCommand implements ApiGetCommand<NodeDetails> {
                 .collect(Collectors.joining(" "))));
     response.facts().map(NodeFactRows::of).ifPresent(rows::addAll);
     return List.of(
-        StatusTables.nodes(List.of(response.node())),
+        StatusTables.nodesWithEngine(List.of(response.node())),
         new TextTable(rows),
         PlanTables.waiting(response.waiting()));
   }

@@ -41,6 +41,7 @@ final class StatusTablesTest {
             "",
             Optional.empty(),
             Optional.empty(),
+            Optional.of("29.1.3"),
             new TreeMap<>(),
             activities);
     return new ClusterStatus(
@@ -54,6 +55,15 @@ final class StatusTablesTest {
         List.of(node),
         List.of(),
         waiting);
+  }
+
+  @Test
+  void showsEngineVersionBeforeStatus() {
+    assertEquals(
+        List.of(
+            List.of("NODE", "ADDRESS", "ROLE", "AVAILABILITY", "ENGINE", "STATUS"),
+            List.of("pi1", "-", "-", "-", "29.1.3", "Ready")),
+        StatusTables.nodesWithEngine(status(ClusterStatus.State.CONVERGED).nodes()).rows());
   }
 
   @Test

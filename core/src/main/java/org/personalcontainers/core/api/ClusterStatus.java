@@ -75,6 +75,7 @@ public record ClusterStatus(
    *
    * @param note why it is unreachable, which of its facts are unknown, or why it makes no progress;
    *     empty if it is healthy
+   * @param engineVersion the version of Docker Engine, if the node has reported it
    */
   public record Node(
       NodeName name,
@@ -83,6 +84,7 @@ public record ClusterStatus(
       String note,
       Optional<SwarmRole> role,
       Optional<Availability> availability,
+      Optional<String> engineVersion,
       SortedMap<LabelName, String> labels,
       List<Activity> activities) {
     public Node {
@@ -91,7 +93,8 @@ public record ClusterStatus(
     }
 
     public Node with(String newNote, List<Activity> newActivities) {
-      return new Node(name, address, state, newNote, role, availability, labels, newActivities);
+      return new Node(
+          name, address, state, newNote, role, availability, engineVersion, labels, newActivities);
     }
   }
 

@@ -2,6 +2,7 @@ package org.personalcontainers.core.port;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -26,6 +27,9 @@ import org.personalcontainers.core.status.SwarmStatus;
  */
 public interface DockerDaemon {
   Fact<SwarmMembership> membership();
+
+  /** Returns the engine version from the last response to {@link #membership}. Does not block. */
+  Optional<String> version();
 
   /**
    * Returns the swarm status. It is known only on a swarm manager, and only while the swarm has a

@@ -1,12 +1,17 @@
 package org.personalcontainers.core.status;
 
+import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 
-/** Everything that a node's agent observed at one time. Each fact can be unknown independently. */
+/**
+ * Everything that a node's agent observed at one time. Each fact can be unknown independently.
+ *
+ * @param engineVersion the version of Docker Engine; empty until it has responded
+ */
 public record NodeStatus(
     NodeName node,
     Fact<HostStatus> host,
@@ -17,7 +22,8 @@ public record NodeStatus(
     Fact<GlusterPool> pool,
     Fact<SortedMap<VolumeName, GlusterVolume>> volumes,
     Fact<SortedMap<VolumeName, BrickRootContent>> bricks,
-    Fact<SortedMap<HostPath, MountStatus>> mounts) {
+    Fact<SortedMap<HostPath, MountStatus>> mounts,
+    Optional<String> engineVersion) {
   public NodeStatus withHost(Fact<HostStatus> fact) {
     return toBuilder().host(fact).build();
   }
@@ -62,7 +68,8 @@ public record NodeStatus(
             Fact.unknown("not observed"),
             Fact.unknown("not observed"),
             Fact.unknown("not observed"),
-            Fact.unknown("not observed"))
+            Fact.unknown("not observed"),
+            Optional.empty())
         .toBuilder();
   }
 
@@ -82,6 +89,7 @@ public record NodeStatus(
     private Fact<SortedMap<VolumeName, GlusterVolume>> volumes;
     private Fact<SortedMap<VolumeName, BrickRootContent>> bricks;
     private Fact<SortedMap<HostPath, MountStatus>> mounts;
+    private Optional<String> engineVersion;
 
     private Builder(NodeStatus from) {
       node = from.node;
@@ -94,6 +102,7 @@ public record NodeStatus(
       volumes = from.volumes;
       bricks = from.bricks;
       mounts = from.mounts;
+      engineVersion = from.engineVersion;
     }
 
     public Builder host(Fact<HostStatus> value) {
@@ -141,9 +150,24 @@ public record NodeStatus(
       return this;
     }
 
+    public Builder engineVersion(Optional<String> value) {
+      engineVersion = value;
+      return this;
+    }
+
     public NodeStatus build() {
       return new NodeStatus(
-          node, host, machine, swarm, cluster, networks, pool, volumes, bricks, mounts);
+          node,
+          host,
+          machine,
+          swarm,
+          cluster,
+          networks,
+          pool,
+          volumes,
+          bricks,
+          mounts,
+          engineVersion);
     }
   }
 }

@@ -24,6 +24,7 @@ import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
+import org.personalcontainers.lab.real.RetryingCli;
 
 /**
  * Runs the transcript in the README on one shared lab, then cuts the power and adds a fourth node.
@@ -70,6 +71,8 @@ class SmokeTest {
     new LabBootstrapper(lab).awaitJoinRequests();
     run("echo y | script -qec '" + readmeCommands.getFirst() + "' /dev/null");
     ClusterHealthCheck.await(lab, TIMEOUT);
+    String nodes = RetryingCli.run(pi1, "pcctl", "node", "ls").out();
+    assertTrue(nodes.contains("  " + System.getProperty("lab.docker", "26") + "."), nodes);
   }
 
   @Test

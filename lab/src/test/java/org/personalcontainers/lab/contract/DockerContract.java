@@ -3,6 +3,7 @@ package org.personalcontainers.lab.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,7 @@ abstract class DockerContract extends SwarmContract {
     NodePorts worker = nodes.get(1);
     assertEquals(SwarmRole.WORKER, member(worker).role());
     assertEquals(Optional.empty(), member(worker).swarm());
+    assertTrue(worker.docker().version().orElseThrow().matches("[0-9]+\\.[0-9]+\\.[0-9]+.*"));
     assertInstanceOf(Fact.Unknown.class, worker.docker().cluster());
     assertInstanceOf(
         Fact.Unknown.class,

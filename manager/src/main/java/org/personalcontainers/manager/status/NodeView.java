@@ -85,6 +85,7 @@ public record NodeView(PlanningInput input) {
         note(node.name()),
         member.map(SwarmNode::role),
         Optional.of(member.map(SwarmNode::availability).orElse(node.availability())),
+        input.status(node.name()).flatMap(NodeStatus::engineVersion),
         labels,
         runningSteps(node.name()));
   }
@@ -99,6 +100,7 @@ public record NodeView(PlanningInput input) {
         "",
         Optional.of(member.role()),
         Optional.of(member.availability()),
+        Optional.empty(),
         labels(member),
         List.of());
   }

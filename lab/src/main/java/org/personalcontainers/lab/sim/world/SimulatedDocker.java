@@ -55,6 +55,11 @@ final class SimulatedDocker implements DockerDaemon {
         : Fact.known(currentMembership());
   }
 
+  @Override
+  public Optional<String> version() {
+    return Optional.of("26.1.5");
+  }
+
   private SwarmMembership currentMembership() {
     if (machine.dockerd().hasCertificateError()) {
       return new SwarmMembership.ClockSkew("x509: certificate has expired or is not yet valid");
