@@ -158,7 +158,7 @@ failover:
 # Incoming HTTP traffic and TLS certificates.
 # Type: mapping. Default: see below.
 ingress:
-  # The base domain of the Traefik dashboard (admin.DOMAIN) and Portainer (portainer.DOMAIN).
+  # The base domain of catalogue stacks, such as admin.DOMAIN for the Traefik dashboard.
   # Type: lower-case domain name. Default: none; deploying the core stack prompts for it.
   domain: example.org
 
@@ -225,6 +225,24 @@ ingress:
   # certificate only if the wildcard cannot be issued. A Traefik tls.domains label also requests one.
   # Type: list of domain names without "*.", each in a zone above. Default: none.
   wildcards: [example.org]
+
+  # A second HTTPS entry point, for admin tools and for apps deployed with --internal. See
+  # docs/guides/private-services.md. If you remove it, admin tools return to the public entry point,
+  # behind their logins, and internal apps become unreachable.
+  # Type: mapping. Default: none.
+  internal:
+    # Each ingress node listens on this address, or on its addresses in this subnet, if it has them.
+    # Type: private, 100.64.0.0/10 or loopback address or subnet. Required.
+    address: 192.168.1.0/24
+
+    # No stack can publish this port.
+    # Type: TCP port, except 22, 80, 443 and the cluster's ports. Default: 8443.
+    port: 8443
+
+    # The ACME challenge type for internal names. With dns, a name outside the zones above gets a
+    # self-signed certificate. With http, its public DNS record must point to the public ingress.
+    # Type: dns or http. Default: dns.
+    challenge: dns
 
 # Stacks that should be running, by name. Catalogue stacks are deployed automatically if all their
 # required settings are set here. Deploy others with `pcctl stack deploy`; the cluster status lists

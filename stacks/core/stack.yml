@@ -43,6 +43,13 @@ services:
       # The default of one minute is too short for large uploads such as images. The limit stays
       # finite because a stalled client holds its connection for that long.
       - --entryPoints.websecure.transport.respondingTimeouts.readTimeout=1h
+      # Routers that name no entry point are public only.
+      - --entryPoints.web.asDefault=true
+      - --entryPoints.websecure.asDefault=true
+      # Not published. If cluster.yml sets ingress.internal, the agent forwards that address to it.
+      - --entryPoints.internal.address=:8443
+      - --entryPoints.internal.http.tls=true
+      - --entryPoints.internal.transport.respondingTimeouts.readTimeout=1h
       # A dead node does not refuse connections, so time out quickly and try another container.
       - --serversTransport.forwardingTimeouts.dialTimeout=1s
       # The dashboard and the API are reachable only through the authenticated router below.
@@ -64,6 +71,9 @@ services:
       - {target: 80, published: 80, mode: host}
       - {target: 443, published: 443, mode: host}
     networks: [proxy_traefik]
+    # The agent finds the ingress container by this label.
+    labels:
+      org.personalcontainers.ingress: "true"
     volumes:
       - /run/personal-containers/ingress:/run/personal-containers/ingress:ro
     deploy:
@@ -75,7 +85,7 @@ services:
       labels:
         traefik.enable: "${DOMAIN:+${DASHBOARD_AUTH:+true}}"
         traefik.http.routers.dashboard.rule: "Host(`admin.${DOMAIN}`)"
-        traefik.http.routers.dashboard.entrypoints: websecure
+        traefik.http.routers.dashboard.entrypoints: ${PCCTL_ADMIN_ENTRYPOINT:-websecure}
         traefik.http.routers.dashboard.service: api@internal
         traefik.http.routers.dashboard.middlewares: dashboard-hsts,dashboard-auth
         traefik.http.middlewares.dashboard-hsts.headers.stsseconds: "15552000"
@@ -103,7 +113,7 @@ services:
       labels:
         traefik.enable: "true"
         traefik.http.routers.portainer.rule: "Host(`portainer.${DOMAIN}`)"
-        traefik.http.routers.portainer.entrypoints: websecure
+        traefik.http.routers.portainer.entrypoints: ${PCCTL_ADMIN_ENTRYPOINT:-websecure}
         traefik.http.routers.portainer.middlewares: portainer-hsts
         traefik.http.middlewares.portainer-hsts.headers.stsseconds: "15552000"
         traefik.http.services.portainer.loadbalancer.server.port: "9000"

@@ -91,6 +91,7 @@ final class Agent implements AutoCloseable {
    */
   private static final Duration FACT_CACHE_TTL = Duration.ofSeconds(2);
 
+  private static final Duration ADDRESS_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final String OPERATOR_GROUP = "pcctl";
   private static final Executor EXECUTOR = Thread::startVirtualThread;
 
@@ -108,6 +109,7 @@ final class Agent implements AutoCloseable {
   private final FenceStore fenceStore;
   private final RevokedKeysFile revokedKeys;
   private final DockerEngine docker;
+  private final LinuxHost host;
   private final StatusPoller poller;
   private final UploadEndpoint uploads;
   private final MountMaintenanceLoop mountMaintenance;
@@ -132,7 +134,7 @@ final class Agent implements AutoCloseable {
     GlusterDaemon gluster =
         new GlusterCliAdapter(
             node, new ProcessCommandRunner(List.of()), FACT_CACHE_TTL, this::isRoutine);
-    LinuxHost host =
+    this.host =
         new LinuxHost(
             paths.root(), createCommandRunner(log, restart), FACT_CACHE_TTL, challenges::update);
     restoreIngress(host, log);
@@ -224,6 +226,7 @@ final class Agent implements AutoCloseable {
     Thread.ofVirtual().name("pause-detector").start(agent::runPauseDetector);
     Thread.ofVirtual().name("join-service").start(agent.joinService::run);
     Thread.ofVirtual().name("mount-maintenance").start(agent.mountMaintenance::run);
+    Thread.ofVirtual().name("internal-ingress").start(agent::followAddresses);
     return agent;
   }
 
@@ -240,6 +243,20 @@ final class Agent implements AutoCloseable {
       while (true) {
         pauseDetector.tick();
         Thread.sleep(PauseDetector.TICK_INTERVAL);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The address of the internal entry point can appear at any time, for example with a VPN. */
+  private void followAddresses() {
+    try {
+      while (true) {
+        if (host.refreshInternalIngress()) {
+          wake();
+        }
+        Thread.sleep(ADDRESS_POLL_INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -271,7 +288,7 @@ final class Agent implements AutoCloseable {
     try {
       host.restoreIngress();
     } catch (IOException e) {
-      log.accept("cannot restore the certificates for Traefik: " + e.getMessage());
+      log.accept("cannot restore the ingress configuration:  " + e.getMessage());
     }
   }
 

@@ -39,6 +39,8 @@ final class HostStepExecutor {
               .map(bundle -> installCertificates(install, bundle))
               .orElseGet(
                   () -> StepResults.retry("the step request did not include the certificates"));
+      case HostStep.ConfigureInternalIngress configure ->
+          StepResults.from(host.configureInternalIngress(configure.config()));
       case HostStep.SetDockerGid setGid when status.dockerGid().equals(Optional.of(setGid.gid())) ->
           StepResults.done();
       case HostStep.SetDockerGid setGid ->

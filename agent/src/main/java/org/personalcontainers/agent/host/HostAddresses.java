@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.Subnet;
 
 /** Lists the machine's current IP addresses. */
 final class HostAddresses {
@@ -31,6 +34,22 @@ final class HostAddresses {
     return addresses;
   }
 
+  /**
+   * Returns the addresses in the subnet. Unlike {@link #list}, this includes loopback addresses.
+   */
+  static Set<IpAddress> within(Subnet subnet) throws IOException {
+    return NetworkInterface.networkInterfaces()
+        .filter(network -> !isContainerInterface(network.getName()))
+        .flatMap(NetworkInterface::inetAddresses)
+        .map(HostAddresses::of)
+        .filter(subnet::contains)
+        .collect(Collectors.toSet());
+  }
+
+  static IpAddress of(InetAddress address) {
+    return new IpAddress(address.getHostAddress().replaceFirst("%.*", ""));
+  }
+
   static boolean isContainerInterface(String networkInterface) {
     return CONTAINER_INTERFACES.matcher(networkInterface).matches();
   }
@@ -39,8 +58,7 @@ final class HostAddresses {
     return network
         .inetAddresses()
         .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
-        .map(InetAddress::getHostAddress)
-        .map(text -> new IpAddress(text.replaceFirst("%.*", "")))
+        .map(HostAddresses::of)
         .toList();
   }
 }

@@ -14,6 +14,7 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -43,6 +44,7 @@ public final class LinuxHost implements HostSystem {
   private final BrickDirectories bricks;
   private final MountController mounts;
   private final TraefikConfigWriter ingress;
+  private final InternalIngressForwarder internalIngress;
   private final CachedFact<Optional<SortedSet<IpAddress>>> firewallFact;
   private final CachedFact<HostStatus.GlusterdUnit> glusterdFact;
   private final CachedFact<MachineStatus> machine;
@@ -64,6 +66,7 @@ public final class LinuxHost implements HostSystem {
     this.bricks = new BrickDirectories(files, runner);
     this.mounts = new MountController(files, runner);
     this.ingress = new TraefikConfigWriter(files, new DockerBridge(runner), responder);
+    this.internalIngress = new InternalIngressForwarder(files, runner);
     this.firewallFact = new CachedFact<>(cacheTtl, System::nanoTime, () -> toFact(firewall::read));
     MachineInspector inspector =
         new MachineInspector(files, new MacvlanParentInterfaces(files, runner));
@@ -139,7 +142,8 @@ public final class LinuxHost implements HostSystem {
                 glusterdUnit,
                 group.observe(),
                 toFact(mounts::missingBootMounts),
-                ingress.observe()));
+                ingress.observe(),
+                internalIngress.observe()));
   }
 
   @Override
@@ -187,6 +191,16 @@ public final class LinuxHost implements HostSystem {
     return attempt(() -> ingress.install(bundle));
   }
 
+  @Override
+  public DaemonResult configureInternalIngress(Optional<InternalIngress> config) {
+    return apply(() -> internalIngress.configure(config));
+  }
+
+  /** Listens on addresses that the node has gained, and returns whether the status changed. */
+  public boolean refreshInternalIngress() {
+    return internalIngress.refresh();
+  }
+
   /**
    * Updates or cleans up what an earlier agent process left behind and the manager cannot observe.
    */
@@ -204,9 +218,13 @@ public final class LinuxHost implements HostSystem {
     }
   }
 
-  /** Restores the saved certificates after a boot, when there may be no manager to install them. */
+  /** Restores the certificates and the internal entry point, because there may be no manager. */
   public void restoreIngress() throws IOException {
-    ingress.restore();
+    try {
+      ingress.restore();
+    } finally {
+      internalIngress.restore();
+    }
   }
 
   /**

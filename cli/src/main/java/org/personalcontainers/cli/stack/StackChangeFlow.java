@@ -25,8 +25,11 @@ import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.cert.StackUrls;
+import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -180,10 +183,20 @@ public record StackChangeFlow(
       ExitCode code = flow.execute(flow.deployRequest(stack), resetWarning, Optional.of(compose));
       boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
       if (code == ExitCode.SUCCESS && flow.format() == OutputFormat.TABLE && !dryRun) {
-        StackUrls.of(stack.file()).forEach(url -> console.out().print(url + "\n"));
+        StackUrls.of(stack.file(), internalPort(stored))
+            .forEach(url -> console.out().print(url + "\n"));
       }
       return code;
     }
+  }
+
+  private static int internalPort(VariableValues stored) {
+    return stored
+        .find(SpecStackSettings.INTERNAL_PORT)
+        .map(VariableValue::reveal)
+        .filter(port -> port.matches("[0-9]{1,5}"))
+        .map(Integer::parseInt)
+        .orElse(InternalIngress.CONTAINER_PORT);
   }
 
   ApiCall<?, DeployStackResult> deployRequest(ValidatedStack stack) {

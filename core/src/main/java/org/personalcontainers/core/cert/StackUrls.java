@@ -1,6 +1,7 @@
 package org.personalcontainers.core.cert;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ComposeFile;
@@ -11,16 +12,17 @@ public final class StackUrls {
 
   private StackUrls() {}
 
-  public static List<String> of(ComposeFile file) {
+  public static List<String> of(ComposeFile file, int internalPort) {
     return file.services().values().stream()
-        .flatMap(service -> of(service.metadata().deployLabels()).stream())
+        .flatMap(service -> of(service.metadata().deployLabels(), internalPort).stream())
         .toList();
   }
 
-  private static List<String> of(SortedMap<String, String> labels) {
+  private static List<String> of(SortedMap<String, String> labels, int internalPort) {
+    Set<CertificateDomain> internal = TraefikHostNames.internalNames(labels);
     return TraefikHostNames.of(labels).stream()
         .filter(name -> !name.isWildcard())
-        .map(CertificateDomain::value)
+        .map(name -> name.value() + (internal.contains(name) ? ":" + internalPort : ""))
         .map(name -> "https://" + name + path(labels))
         .toList();
   }

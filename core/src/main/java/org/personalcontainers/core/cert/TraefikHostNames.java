@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.InvalidValueException;
 
 /** Extracts the names that need a certificate from the Traefik labels of services. */
@@ -24,37 +26,75 @@ public final class TraefikHostNames {
 
   /** Returns the names of all services in the file. */
   public static SortedSet<CertificateDomain> of(ComposeFile file) {
+    return of(file, TraefikHostNames::isOverHttps);
+  }
+
+  private static SortedSet<CertificateDomain> of(ComposeFile file, Predicate<String> entryPoints) {
     SortedSet<CertificateDomain> names = new TreeSet<>();
     file.services()
         .values()
-        .forEach(service -> names.addAll(of(service.metadata().deployLabels())));
+        .forEach(service -> names.addAll(of(service.metadata().deployLabels(), entryPoints)));
     return names;
+  }
+
+  /** Returns the names of the routers that are on a public entry point. */
+  public static SortedSet<CertificateDomain> publicNames(ComposeFile file) {
+    return of(file, TraefikHostNames::isPublic);
+  }
+
+  /** Returns the names of the routers that are only on the internal entry point. */
+  public static SortedSet<CertificateDomain> internalNames(ComposeFile file) {
+    return of(file, InternalIngress.ENTRY_POINT::equals);
+  }
+
+  public static SortedSet<CertificateDomain> internalNames(SortedMap<String, String> labels) {
+    return of(labels, InternalIngress.ENTRY_POINT::equals);
   }
 
   /** Returns no names if Traefik is not enabled for the service. */
   public static SortedSet<CertificateDomain> of(SortedMap<String, String> labels) {
+    return of(labels, TraefikHostNames::isOverHttps);
+  }
+
+  private static SortedSet<CertificateDomain> of(
+      SortedMap<String, String> labels, Predicate<String> entryPoints) {
     SortedSet<CertificateDomain> names = new TreeSet<>();
     if ("true".equalsIgnoreCase(labels.getOrDefault("traefik.enable", ""))) {
       labels.forEach(
           (label, text) -> {
-            names.addAll(of(RULE.matcher(label), labels, hosts(text)));
-            names.addAll(of(TLS_DOMAIN.matcher(label), labels, splitDomains(text)));
+            names.addAll(of(RULE.matcher(label), labels, entryPoints, hosts(text)));
+            names.addAll(of(TLS_DOMAIN.matcher(label), labels, entryPoints, splitDomains(text)));
           });
     }
     return names;
   }
 
   private static List<CertificateDomain> of(
-      Matcher router, SortedMap<String, String> labels, List<String> texts) {
-    return router.matches() && isOverHttps(router.group(1), labels)
+      Matcher router,
+      SortedMap<String, String> labels,
+      Predicate<String> entryPoints,
+      List<String> texts) {
+    return router.matches() && entryPoints.test(entryPoints(router.group(1), labels))
         ? texts.stream().flatMap(text -> parseName(text).stream()).toList()
         : List.of();
   }
 
+  /** Traefik ignores the case of label names. */
+  private static String entryPoints(String router, SortedMap<String, String> labels) {
+    String name = "traefik.http.routers." + router + ".entrypoints";
+    return labels.entrySet().stream()
+        .filter(label -> label.getKey().equalsIgnoreCase(name))
+        .map(label -> label.getValue().strip())
+        .findFirst()
+        .orElse("");
+  }
+
+  private static boolean isPublic(String entryPoints) {
+    return isOverHttps(entryPoints) && !entryPoints.equals(InternalIngress.ENTRY_POINT);
+  }
+
   /** Returns true unless the router uses only the plain HTTP entry point. */
-  private static boolean isOverHttps(String router, SortedMap<String, String> labels) {
-    String entryPoints =
-        labels.getOrDefault("traefik.http.routers." + router + ".entrypoints", "").strip();
+  private static boolean isOverHttps(String entryPoints) {
     return !entryPoints.equals(HTTP_ENTRY_POINT);
   }
 

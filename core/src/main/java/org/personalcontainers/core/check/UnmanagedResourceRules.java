@@ -41,6 +41,10 @@ final class UnmanagedResourceRules {
       case HostStep.WriteFirewall write -> requireFirewallMode(step, FirewallMode.ON);
       case HostStep.RemoveFirewall remove -> requireFirewallMode(step, FirewallMode.OFF);
       case HostStep.InstallCertificates install -> checkCertificates(install);
+      case HostStep.ConfigureInternalIngress configure
+          when !configure.config().equals(context.spec().ingress().internalOn(step.node())) ->
+          violations.add(
+              PlanInvariant.NOT_IN_SPEC, step, "the spec has another internal entry point");
       default -> {}
     }
   }

@@ -8,20 +8,34 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.SettingName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * The settings that cluster.yml specifies for a stack. The setting {@code traefik_version} becomes
  * the variable {@code $TRAEFIK_VERSION}.
+ *
+ * @param variables the values from the ingress section that the stack's file uses
  */
-public record SpecStackSettings(SortedMap<SettingName, String> settings) {
+public record SpecStackSettings(
+    SortedMap<SettingName, String> settings,
+    @StoredDefault("{}") SortedMap<VariableName, String> variables) {
+  public static final VariableName INTERNAL_PORT = new VariableName("PCCTL_INTERNAL_PORT");
+  private static final VariableName INTERNAL_ADDRESS = new VariableName("PCCTL_INTERNAL_ADDRESS");
+  private static final VariableName ADMIN_ENTRY_POINT = new VariableName("PCCTL_ADMIN_ENTRYPOINT");
   private static final SettingName DOMAIN = new SettingName("domain");
 
   public SpecStackSettings {
     settings = SortedCopies.copy(settings);
+    variables = SortedCopies.copy(variables);
+  }
+
+  public SpecStackSettings(SortedMap<SettingName, String> settings) {
+    this(settings, new TreeMap<>());
   }
 
   /**
@@ -53,10 +67,57 @@ public record SpecStackSettings(SortedMap<SettingName, String> settings) {
     return new SpecStackSettings(settings);
   }
 
+  /**
+   * Also returns the {@link #ingressVariables} that the file uses and that have no other value.
+   *
+   * @param file the name of the compose file, which for a catalogue stack is its name
+   * @param supplied the user's values
+   */
+  public static SpecStackSettings of(
+      ClusterSpec spec, StackName stack, String file, String text, VariableValues supplied) {
+    SpecStackSettings listed = of(spec, stack);
+    VariableValues explicit = VariableValues.merge(listed.values(), supplied);
+    SortedMap<VariableName, String> variables = ingressVariables(spec, stack, file);
+    variables
+        .keySet()
+        .removeIf(name -> !text.contains(name.value()) || explicit.find(name).isPresent());
+    return new SpecStackSettings(listed.settings, variables);
+  }
+
+  /** Returns the values that {@link #of} can supply to a file that is not known yet. */
+  public static VariableValues defaults(ClusterSpec spec, StackName stack) {
+    return new SpecStackSettings(new TreeMap<>(), ingressVariables(spec, stack, stack.value()))
+        .values();
+  }
+
+  /**
+   * Describes the internal entry point. A catalogue stack also gets the ingress domain, unless it
+   * is deployed under another name: two instances cannot share their host names.
+   */
+  private static SortedMap<VariableName, String> ingressVariables(
+      ClusterSpec spec, StackName stack, String file) {
+    SortedMap<VariableName, String> variables = new TreeMap<>();
+    spec.ingress()
+        .internal()
+        .ifPresent(
+            internal -> {
+              variables.put(ADMIN_ENTRY_POINT, InternalIngress.ENTRY_POINT);
+              variables.put(INTERNAL_ADDRESS, InternalIngress.format(internal.addresses()));
+              variables.put(INTERNAL_PORT, String.valueOf(internal.port()));
+            });
+    if (file.equals(stack.value())
+        && !stack.equals(StackCatalogue.INGRESS_STACK)
+        && StackCatalogue.declares(file, variable(DOMAIN))) {
+      spec.ingress().domain().ifPresent(domain -> variables.put(variable(DOMAIN), domain.value()));
+    }
+    return variables;
+  }
+
   /** Returns the settings as plain values, because cluster.yml holds no secrets. */
   public VariableValues values() {
     SortedMap<VariableName, VariableValue> values = new TreeMap<>();
     settings.forEach((name, text) -> values.put(variable(name), new VariableValue.Plain(text)));
+    variables.forEach((name, text) -> values.put(name, new VariableValue.Plain(text)));
     return new VariableValues(values);
   }
 

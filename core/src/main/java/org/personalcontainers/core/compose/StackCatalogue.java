@@ -23,6 +23,13 @@ public final class StackCatalogue {
     return NAMES.contains(name) ? Optional.of(read(name + "/stack.yml")) : Optional.empty();
   }
 
+  /** Returns whether a built-in stack has a setting with this name. */
+  static boolean declares(String name, VariableName setting) {
+    return find(name)
+        .filter(file -> new String(file, StandardCharsets.UTF_8).contains("\n  " + setting + ":"))
+        .isPresent();
+  }
+
   /** Returns the heading of the stack's README, without the stack name. */
   public static String description(String name) {
     String readme = new String(read(name + "/README.md"), StandardCharsets.UTF_8);

@@ -1,11 +1,13 @@
 package org.personalcontainers.core.port;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -50,6 +52,12 @@ public interface HostSystem {
    * exist yet.
    */
   DaemonResult installCertificates(CertificateBundle bundle);
+
+  /**
+   * Forwards the internal entry point whenever the node has its address, now and after reboots. An
+   * empty configuration closes it.
+   */
+  DaemonResult configureInternalIngress(Optional<InternalIngress> config);
 
   /**
    * Sets the GID of the docker group. Rejected if the group does not exist or another group has

@@ -10,6 +10,7 @@ import java.util.SortedSet;
  * @param email the contact for the ACME account; if empty, no certificates are ordered
  * @param ca the CA certificate of the ACME server, if the system does not trust it
  * @param dns empty if no DNS zones or wildcards are configured
+ * @param internal empty if there is no entry point for private services
  */
 public record IngressSpec(
     Optional<DomainName> domain,
@@ -18,7 +19,8 @@ public record IngressSpec(
     Acme acme,
     Challenge challenge,
     Optional<CaCertificate> ca,
-    Optional<DnsSpec> dns) {
+    Optional<DnsSpec> dns,
+    Optional<InternalIngress> internal) {
 
   /** The settings of a cluster.yml without an ingress section. */
   public static final IngressSpec DEFAULT =
@@ -28,6 +30,7 @@ public record IngressSpec(
           new NodeSelection.All(),
           new Acme.LetsEncrypt(),
           Challenge.HTTP,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty());
 
@@ -44,6 +47,16 @@ public record IngressSpec(
       case NodeSelection.All all -> true;
       case NodeSelection.Listed(var listed) -> listed.contains(node);
     };
+  }
+
+  /** Returns the internal entry point if the node should forward it. */
+  public Optional<InternalIngress> internalOn(NodeName node) {
+    return internal.filter(_ -> isIngressNode(node));
+  }
+
+  /** Returns the port of internal URLs. */
+  public int internalPort() {
+    return internal.map(InternalIngress::port).orElse(InternalIngress.CONTAINER_PORT);
   }
 
   /** The nodes that accept external requests. */
@@ -85,6 +98,7 @@ public record IngressSpec(
     private Challenge challenge;
     private Optional<CaCertificate> ca;
     private Optional<DnsSpec> dns;
+    private Optional<InternalIngress> internal;
 
     private Builder(IngressSpec from) {
       domain = from.domain;
@@ -94,6 +108,7 @@ public record IngressSpec(
       challenge = from.challenge;
       ca = from.ca;
       dns = from.dns;
+      internal = from.internal;
     }
 
     public Builder domain(Optional<DomainName> value) {
@@ -131,8 +146,13 @@ public record IngressSpec(
       return this;
     }
 
+    public Builder internal(Optional<InternalIngress> value) {
+      internal = value;
+      return this;
+    }
+
     public IngressSpec build() {
-      return new IngressSpec(domain, email, nodes, acme, challenge, ca, dns);
+      return new IngressSpec(domain, email, nodes, acme, challenge, ca, dns, internal);
     }
   }
 }

@@ -22,6 +22,7 @@ import org.personalcontainers.core.spec.SortedCopies;
  *     group does not exist
  * @param unmounted mount points that are configured to mount at boot but are not mounted
  * @param certificates the hash of the installed certificate bundle; empty if none is installed
+ * @param internalIngress empty if the agent is not configured to forward the internal entry point
  */
 public record HostStatus(
     SortedMap<NodeName, IpAddress> hosts,
@@ -29,7 +30,8 @@ public record HostStatus(
     GlusterdUnit glusterd,
     Optional<GroupId> dockerGid,
     Fact<SortedSet<HostPath>> unmounted,
-    Optional<ContentHash> certificates) {
+    Optional<ContentHash> certificates,
+    Optional<InternalIngressStatus> internalIngress) {
   public HostStatus {
     hosts = SortedCopies.copy(hosts);
     firewall = firewall.map(SortedCopies::copy);
@@ -61,6 +63,7 @@ public record HostStatus(
             GlusterdUnit.UNCONFIGURED,
             Optional.empty(),
             Fact.known(new TreeSet<>()),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -77,6 +80,7 @@ public record HostStatus(
     private Optional<GroupId> dockerGid;
     private Fact<SortedSet<HostPath>> unmounted;
     private Optional<ContentHash> certificates;
+    private Optional<InternalIngressStatus> internalIngress;
 
     private Builder(HostStatus from) {
       hosts = from.hosts;
@@ -85,6 +89,7 @@ public record HostStatus(
       dockerGid = from.dockerGid;
       unmounted = from.unmounted;
       certificates = from.certificates;
+      internalIngress = from.internalIngress;
     }
 
     public Builder hosts(SortedMap<NodeName, IpAddress> value) {
@@ -117,8 +122,14 @@ public record HostStatus(
       return this;
     }
 
+    public Builder internalIngress(Optional<InternalIngressStatus> value) {
+      internalIngress = value;
+      return this;
+    }
+
     public HostStatus build() {
-      return new HostStatus(hosts, firewall, glusterd, dockerGid, unmounted, certificates);
+      return new HostStatus(
+          hosts, firewall, glusterd, dockerGid, unmounted, certificates, internalIngress);
     }
   }
 }

@@ -5,11 +5,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.InternalIngressStatus;
 
 /** Steps that change a node's operating system. */
 public sealed interface HostStep extends NodeStep {
@@ -113,6 +115,27 @@ public sealed interface HostStep extends NodeStep {
     @Override
     public void predict(PredictedState state) {
       state.updateHost(node, host -> host.certificates(Optional.of(content)));
+    }
+  }
+
+  /** Makes the agent forward the internal entry point, or stop if the configuration is empty. */
+  record ConfigureInternalIngress(NodeName node, Optional<InternalIngress> config)
+      implements HostStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.INGRESS, InternalIngress.ENTRY_POINT));
+    }
+
+    @Override
+    public String action() {
+      return config
+          .map(internal -> "serve the internal entry point on " + internal)
+          .orElse("close the internal entry point");
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(node, host -> host.internalIngress(config.map(InternalIngressStatus::idle)));
     }
   }
 

@@ -36,7 +36,7 @@ public record StepLock(Kind kind, String subject) {
     /** The Gluster pool, which supports only one transaction at a time. */
     POOL(Scope.CLUSTER),
     BRICKS(Scope.NODE),
-    /** The certificate bundle of an ingress node. */
+    /** The certificate bundle or the internal entry point of an ingress node. */
     INGRESS(Scope.NODE),
     MOUNT(Scope.NODE),
     /** An entry in the ledger. */

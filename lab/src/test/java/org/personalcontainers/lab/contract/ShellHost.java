@@ -3,6 +3,7 @@ package org.personalcontainers.lab.contract;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -148,6 +150,11 @@ final class ShellHost implements HostSystem {
 
   @Override
   public DaemonResult writeFirewall(SortedSet<IpAddress> nodes) {
+    throw unsupported();
+  }
+
+  @Override
+  public DaemonResult configureInternalIngress(Optional<InternalIngress> config) {
     throw unsupported();
   }
 

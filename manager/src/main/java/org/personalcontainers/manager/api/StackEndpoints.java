@@ -22,6 +22,7 @@ import org.personalcontainers.core.api.ScaleStackRequest;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
@@ -134,7 +135,10 @@ record StackEndpoints(
             .flatMap(content -> StackRepository.of(context).find(name, content));
     VariableValues settings =
         VariableValues.merge(
-            updater.specSettings().values(), masked(revision), VariableValues.builtIn(name));
+            updater.specSettings().values(),
+            masked(revision),
+            VariableValues.builtIn(name),
+            SpecStackSettings.defaults(context.state().spec(), name));
     return new StackSource(
         revision.map(StackRevision::file).orElse(""),
         revision.map(StackRevision::text).orElse(""),

@@ -10,6 +10,7 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.FirewallMode;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -17,10 +18,11 @@ import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
 
-/** Plans the hosts file, the firewall and the glusterd unit of every node. */
+/** Plans the hosts file, firewall, glusterd unit and internal entry point of every node. */
 final class HostPlanner implements ResourcePlanner {
   /**
    * The hosts file address of a removed node that still has a brick. Gluster needs the name to
@@ -59,6 +61,11 @@ final class HostPlanner implements ResourcePlanner {
         compareFirewall(input, status.node(), observed, addresses, builder);
         if (!observed.hosts().equals(hosts)) {
           builder.add("hosts file", new HostStep.WriteHosts(status.node(), hosts));
+        }
+        Optional<InternalIngress> internal = input.spec().ingress().internalOn(status.node());
+        if (!observed.internalIngress().map(InternalIngressStatus::config).equals(internal)) {
+          builder.add(
+              "internal ingress", new HostStep.ConfigureInternalIngress(status.node(), internal));
         }
         if (usesGluster(input) && observed.glusterd() != HostStatus.GlusterdUnit.CONFIGURED) {
           configureGlusterd(input, status, builder);

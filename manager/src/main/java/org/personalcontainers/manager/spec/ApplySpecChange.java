@@ -53,7 +53,10 @@ record ApplySpecChange(
   /** The change reads the store if it may deploy stacks or revoke an admission. */
   @Override
   public boolean readsStore() {
-    return !spec.stacks().isEmpty() || spec.ingress().domain().isPresent() || removed.isPresent();
+    return !spec.stacks().isEmpty()
+        || spec.ingress().domain().isPresent()
+        || !spec.ingress().equals(context.state().spec().ingress())
+        || removed.isPresent();
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.personalcontainers.core.api.DeployStackRequest;
@@ -15,6 +16,7 @@ import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.DomainName;
@@ -51,7 +53,7 @@ public record SpecStackDeployer(
   /** Limits what is committed together with the spec. */
   private static final int MAX_BYTES = DocumentSet.MAX_COMMIT_BYTES / 3;
 
-  private static final int MAX_WRITES = DocumentSet.MAX_COMMIT_WRITES / 8;
+  private static final int MAX_WRITES = DocumentSet.MAX_COMMIT_WRITES / 2;
 
   /** The writes and the desired state for one deployable stack. */
   private record Deployment(List<DocumentWrite> writes, DesiredStack.Running desired) {}
@@ -84,16 +86,19 @@ public record SpecStackDeployer(
   Proposal.Accepted deployChanged(Optional<ClusterSpec> before, ClusterState state) {
     SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>(state.stacks());
     List<DocumentWrite> writes = new ArrayList<>();
-    for (StackName name : SpecStackSettings.stacks(state.spec(), state.stacks())) {
-      if (before.isEmpty() || hasChangedSpec(name, before.get(), state)) {
-        prepare(name, state)
-            .filter(deployment -> fits(writes, deployment.writes()))
-            .ifPresent(
-                deployment -> {
-                  writes.addAll(deployment.writes());
-                  desiredStacks.put(name, deployment.desired());
-                });
-      }
+    SortedSet<StackName> names = SpecStackSettings.stacks(state.spec(), state.stacks());
+    names.removeIf(name -> before.isPresent() && !hasChangedSpec(name, before.get(), state));
+    if (before.filter(old -> !old.ingress().equals(state.spec().ingress())).isPresent()) {
+      names.addAll(repository.withOutdatedVariables(state.spec(), state.stacks()));
+    }
+    for (StackName name : names) {
+      prepare(name, state)
+          .filter(deployment -> fits(writes, deployment.writes()))
+          .ifPresent(
+              deployment -> {
+                writes.addAll(deployment.writes());
+                desiredStacks.put(name, deployment.desired());
+              });
     }
     return new Proposal.Accepted(
         writes.isEmpty() ? state : state.withStacks(desiredStacks), writes);
@@ -151,11 +156,13 @@ public record SpecStackDeployer(
     DesiredStack desired =
         Optional.ofNullable(state.stacks().get(name)).orElseGet(DesiredStack.Removed::new);
     return switch (desired) {
-      case DesiredStack.Running run when run.settings().equals(specSettings.content()) ->
-          Optional.empty();
       case DesiredStack.Running run ->
           repository
               .current(name, run.content())
+              .filter(
+                  last ->
+                      !run.settings().equals(specSettings.content())
+                          || last.hasOutdatedVariables(state.spec(), name))
               .flatMap(
                   last ->
                       prepare(name, state, redeployRequest(last, specSettings), Optional.of(last)));
@@ -190,7 +197,13 @@ public record SpecStackDeployer(
       ClusterState state,
       DeployStackRequest request,
       Optional<StackRevision> before) {
-    SpecStackSettings specSettings = SpecStackSettings.of(state.spec(), name);
+    SpecStackSettings specSettings =
+        SpecStackSettings.of(
+            state.spec(),
+            name,
+            request.file(),
+            request.text(),
+            new VariableValues(request.values()));
     Optional<StackStatus> existing = observed.apply(name);
     StackRevisionRetention retention =
         new StackRevisionRetention(repository, name, existing, observed, state.stacks());

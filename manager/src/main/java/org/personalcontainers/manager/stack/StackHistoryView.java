@@ -51,7 +51,9 @@ public record StackHistoryView(ApiContext context, StackName name) {
         settings(revision, request.caller().role()),
         revision.overrides(),
         RenderedServices.parse(revision.stack().compose())
-            .map(services -> StackUrls.of(services.file()))
+            .map(
+                services ->
+                    StackUrls.of(services.file(), context.state().spec().ingress().internalPort()))
             .orElseGet(List::of));
   }
 

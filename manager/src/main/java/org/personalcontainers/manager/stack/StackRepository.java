@@ -15,9 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ClusterSecret;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -159,6 +161,19 @@ public record StackRepository(
    */
   public Optional<StackRevision> current(StackName stack, ContentHash content) {
     return find(stack, content).or(() -> newestFirst(stack).findFirst());
+  }
+
+  /** Returns the running stacks that were deployed with other values from the ingress section. */
+  public List<StackName> withOutdatedVariables(
+      ClusterSpec spec, SortedMap<StackName, DesiredStack> desired) {
+    return desired.keySet().stream()
+        .filter(
+            name ->
+                desired.get(name) instanceof DesiredStack.Running run
+                    && current(name, run.content())
+                        .filter(revision -> revision.hasOutdatedVariables(spec, name))
+                        .isPresent())
+        .toList();
   }
 
   private boolean hasContent(StackName stack, StackRevision revision, ContentHash content) {

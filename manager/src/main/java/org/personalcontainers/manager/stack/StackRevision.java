@@ -22,6 +22,7 @@ import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StoredDefault;
@@ -278,6 +279,15 @@ public record StackRevision(
       values.find(setting.name()).ifPresent(value -> settingValues.put(setting.name(), value));
     }
     return new VariableValues(settingValues);
+  }
+
+  /**
+   * Returns whether deploying the file again would give it other values from the ingress section.
+   */
+  public boolean hasOutdatedVariables(ClusterSpec spec, StackName name) {
+    return !SpecStackSettings.of(spec, name, file, text, values())
+        .variables()
+        .equals(specSettings.variables());
   }
 
   public SecretReferences secretUses() {

@@ -19,6 +19,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
 import org.personalcontainers.core.spec.SecretName;
@@ -43,7 +44,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     context.lastPass();
     StackAuthorizer.of(context, apiRequest).checkChange(name);
     DeployRequestParser.Parsed parsed =
-        parser().parse(request, context.state().spec(), context.attribution(apiRequest));
+        parser(request).parse(request, context.state().spec(), context.attribution(apiRequest));
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = new ArrayList<>(parsed.warnings());
     warnings.addAll(
@@ -102,12 +103,18 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         .orElseGet(List::of);
   }
 
-  private DeployRequestParser parser() {
+  private DeployRequestParser parser(DeployStackRequest request) {
+    Optional<StackRevision> current = currentRevision();
+    VariableValues supplied =
+        VariableValues.merge(
+            new VariableValues(request.values()),
+            current.map(StackRevision::settingValues).orElse(VariableValues.NONE));
     return new DeployRequestParser(
         StackRepository.of(context),
         name,
-        specSettings(),
-        currentRevision(),
+        SpecStackSettings.of(
+            context.state().spec(), name, request.file(), request.text(), supplied),
+        current,
         VolumePlacement.of(context));
   }
 
@@ -272,7 +279,16 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         lookup.desired(resolved).withSettings(revision.specSettings().content());
     List<DeployStackResult.Service> services = withFields(lookup.changes(desired), revision);
     boolean same =
-        lookup.running().filter(run -> isSame(run, desired)).isPresent() && services.isEmpty();
+        lookup.running().filter(run -> isSame(run, desired)).isPresent()
+            && services.isEmpty()
+            && currentRevision()
+                .filter(
+                    current ->
+                        !current
+                            .specSettings()
+                            .variables()
+                            .equals(revision.specSettings().variables()))
+                .isEmpty();
     if (same || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
       Outcome outcome = same ? Outcome.UNCHANGED : Outcome.DRY_RUN;
       return new DeployStackResult(

@@ -191,7 +191,7 @@ public record StackView(
   }
 
   /** Adds the URLs, and reports services that are scaled to 0 or were scaled with Docker. */
-  private static StackList.Stack withFile(
+  private StackList.Stack withFile(
       StackList.Stack stack, RenderedServices file, List<ManualScale> scales) {
     List<StackList.Service> services =
         stack.services().stream()
@@ -211,7 +211,7 @@ public record StackView(
             : stack.note(),
         stack.source(),
         services,
-        StackUrls.of(file.file()),
+        StackUrls.of(file.file(), input.spec().ingress().internalPort()),
         stack.health());
   }
 

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.personalcontainers.core.spec.InternalIngress;
 
 /**
  * Finds label mistakes that keep the Traefik of the core stack from routing to a running service.
@@ -17,6 +19,7 @@ final class TraefikLabelCheck {
   private static final String ROUTERS = "traefik.http.routers.";
   private static final String SERVER = ".loadbalancer.server.";
   private static final String ENTRY_POINT = "websecure";
+  private static final Set<String> ENTRY_POINTS = Set.of(ENTRY_POINT, InternalIngress.ENTRY_POINT);
 
   /** The middleware providers of the core stack's Traefik: service labels and its built-in ones. */
   private static final Set<String> PROVIDERS = Set.of("swarm", "internal");
@@ -66,13 +69,14 @@ final class TraefikLabelCheck {
   }
 
   /**
-   * Warns only if no router uses the HTTPS entry point, because a second router may exist just to
+   * Warns only if no router uses an HTTPS entry point, because a second router may exist just to
    * redirect.
    */
   private void checkEntryPoints(ComposeNode labels) {
     SortedMap<String, String> entryPoints = new TreeMap<>(toMap(labels));
     entryPoints.keySet().removeIf(name -> !isRouterOption(name, "entrypoints"));
-    if (entryPoints.values().stream().noneMatch(text -> splitList(text).contains(ENTRY_POINT))) {
+    if (entryPoints.values().stream()
+        .allMatch(text -> Collections.disjoint(splitList(text), ENTRY_POINTS))) {
       entryPoints
           .keySet()
           .forEach(

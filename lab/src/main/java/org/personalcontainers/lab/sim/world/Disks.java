@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
@@ -26,6 +27,8 @@ final class Disks {
    * a boot.
    */
   Optional<ContentHash> certificateBundle = Optional.empty();
+
+  Optional<InternalIngress> internalIngress = Optional.empty();
 
   SwarmState swarmState = new SwarmState.Outside();
   SortedMap<NetworkName, MacvlanNodeConfig> ranges =
@@ -53,6 +56,7 @@ final class Disks {
     copy.firewall = firewall;
     copy.glusterdUnit = glusterdUnit;
     copy.certificateBundle = certificateBundle;
+    copy.internalIngress = internalIngress;
     copy.swarmState = swarmState;
     copy.ranges = ranges;
     copy.units = units;

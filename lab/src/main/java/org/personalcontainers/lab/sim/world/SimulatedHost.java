@@ -12,6 +12,7 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -22,6 +23,7 @@ import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MachineStatus.DiskUsage;
 import org.personalcontainers.core.status.MountStatus;
@@ -81,7 +83,8 @@ final class SimulatedHost implements HostSystem {
             : disks.glusterdUnit,
         Optional.of(disks.dockerGid),
         Fact.known(machine.brickDisk().unmounted()),
-        disks.certificateBundle);
+        disks.certificateBundle,
+        disks.internalIngress.map(InternalIngressStatus::idle));
   }
 
   /**
@@ -153,6 +156,11 @@ final class SimulatedHost implements HostSystem {
   public DaemonResult installCertificates(CertificateBundle bundle) {
     return write(
         "certificates", () -> machine.disks().certificateBundle = Optional.of(bundle.content()));
+  }
+
+  @Override
+  public DaemonResult configureInternalIngress(Optional<InternalIngress> config) {
+    return write("internal ingress", () -> machine.disks().internalIngress = config);
   }
 
   @Override

@@ -71,6 +71,7 @@ class StepPreconditionsTest {
         new HostStep.WriteFirewall(pi(1), new TreeSet<>()),
         new HostStep.RemoveFirewall(pi(1)),
         new HostStep.ConfigureGlusterd(pi(1)),
+        new HostStep.ConfigureInternalIngress(pi(1), Optional.empty()),
         new HostStep.InstallCertificates(pi(1), ContentHash.of(new byte[0])),
         new HostStep.SetDockerGid(pi(1), new GroupId(4242)));
   }
