@@ -95,6 +95,7 @@ final class ShellCompleter {
     values.addAll(
         switch (argument.paramLabel()) {
           case "FILE" -> argument.isPositional() ? composeFiles() : List.of(FILES);
+          case "ENTRY" -> StackCatalogue.NAMES;
           case "SHELL" -> CompletionCommand.SHELLS;
           case "ROLE" -> List.of("viewer", "deployer", "admin");
           case "LEVEL" -> List.of("info", "warning", "error");

@@ -178,7 +178,7 @@ public record ComposeInput(
         label
             + " references "
             + path.display()
-            + ", but a downloaded or built-in compose file cannot use local files\n"
+            + ", but a downloaded compose file cannot use local files\n"
             + "Save both files in one directory and deploy the compose file from there.");
   }
 
@@ -217,6 +217,11 @@ public record ComposeInput(
   /** Reads a file that the compose file references, up to the size limit. */
   byte[] read(RequiredFile required) {
     LocalFilePath path = required.path();
+    Optional<byte[]> builtIn =
+        directory.isEmpty() ? StackCatalogue.file(label, path) : Optional.empty();
+    if (builtIn.isPresent()) {
+      return builtIn.get();
+    }
     Path file = resolve(path);
     try (InputStream stream = Files.newInputStream(file)) {
       byte[] content = readBounded(file.toString(), stream);

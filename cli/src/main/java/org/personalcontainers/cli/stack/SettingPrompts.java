@@ -63,7 +63,7 @@ record SettingPrompts(CliConsole console) {
 
   private String readInput(StackSetting setting) {
     return switch (setting.kind()) {
-      case SECRET -> confirmSecret(requireInput(promptHidden(setting)));
+      case SECRET, PASSWORD -> confirmSecret(requireInput(promptHidden(setting)));
       case LOGIN -> readLogin(requireInput(promptVisible(setting)).strip());
       case TEXT, NUMBER, FLAG, DOMAIN -> requireInput(promptVisible(setting)).strip();
     };

@@ -2,6 +2,7 @@ package org.personalcontainers.cli.stack;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.ProgressDisplay;
@@ -26,8 +27,10 @@ import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
@@ -136,11 +139,27 @@ public record StackChangeFlow(
   private ExitCode awaitResult(DeployStackResult change) {
     if (format() != OutputFormat.TABLE) {
       show(change);
+    } else {
+      change.passwords().ifPresent(this::printPasswords);
     }
     if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
       return ExitCode.SUCCESS;
     }
     return watch(change);
+  }
+
+  /** Runs before the wait, which can fail or be interrupted. */
+  private void printPasswords(SortedMap<VariableName, String> passwords) {
+    console.out().print("\n");
+    passwords.forEach(
+        (setting, value) -> console.out().print("Generated " + setting + ": " + value + "\n"));
+    console
+        .out()
+        .print(
+            "Save this now. Later, only an admin can read it: pcctl stack password "
+                + name
+                + "\n\n");
+    console.out().flush();
   }
 
   private ExitCode watch(DeployStackResult change) {
@@ -185,6 +204,8 @@ public record StackChangeFlow(
       if (code == ExitCode.SUCCESS && flow.format() == OutputFormat.TABLE && !dryRun) {
         StackUrls.of(stack.file(), internalPort(stored))
             .forEach(url -> console.out().print(url + "\n"));
+        StackExtensions.notes(compose.text(), stack.file().values())
+            .ifPresent(notes -> console.out().print("\n" + notes + "\n"));
       }
       return code;
     }

@@ -27,6 +27,7 @@ public final class StackCommands implements CommandGroup {
         new StackListCommand(),
         new StackPsCommand(StackKind.STACK),
         new StackShowCommand(StackKind.STACK),
+        new StackPasswordCommand(),
         new StackHistoryCommand(StackKind.STACK),
         new StackLogsCommand(),
         ExecCommand.forStacks(),

@@ -35,7 +35,7 @@ public record StackShowCommand(StackKind kind) implements ApiGetCommand<StackDet
             this,
             kind.synopsis(this, "[--revision REVISION] [--output FORMAT]"),
             List.of(
-                "Prints the file as it was deployed. The settings, URLs and later changes precede"
+                "Prints the file as it was deployed. The settings, URLs, notes and later changes precede"
                     + " it as comments, so you can save the output and deploy it.",
                 "Secret values are masked."),
             kind.examples(this, "", "--revision 3"))
@@ -79,6 +79,9 @@ public record StackShowCommand(StackKind kind) implements ApiGetCommand<StackDet
                   .ifPresent(count -> rows.add(override(service, "replicas: " + count)));
               change.image().ifPresent(image -> rows.add(override(service, "image: " + image)));
             });
+    details.notes().stream()
+        .flatMap(String::lines)
+        .forEach(line -> rows.add(List.of("# Note:", line)));
     return List.of(
         new TextTable(rows), new TextTable(details.text().lines().map(List::of).toList()));
   }

@@ -282,6 +282,15 @@ public final class ApiEndpoints {
           .role(DEPLOYER)
           .parameters(STACK, STACK_REVISION)
           .returns(StackDetails.class);
+  public static final ApiEndpoint<NoBody, StackPasswordList> READ_STACK_PASSWORDS =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/passwords",
+              "Read the passwords of a stack, and record an event")
+          .role(ADMIN)
+          .parameters(STACK)
+          .idempotent()
+          .returns(StackPasswordList.class);
   public static final ApiEndpoint<NoBody, StackHistory> GET_STACK_HISTORY =
       declare("GET", "/v1/stacks/{stack}/history", "List the revisions of a stack")
           .role(VIEWER)

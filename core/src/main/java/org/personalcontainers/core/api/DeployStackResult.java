@@ -1,9 +1,13 @@
 package org.personalcontainers.core.api;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 
 /**
@@ -14,6 +18,7 @@ import org.personalcontainers.core.spec.StackName;
  * @param notices warnings about settings in the file that are ignored
  * @param diff a line diff against the previously deployed file, if any
  * @param mounts what replaces the bind mounts of local paths; set only by a dry run
+ * @param passwords the passwords that this deployment generated; never set by a dry run
  */
 public record DeployStackResult(
     StackName stack,
@@ -22,9 +27,11 @@ public record DeployStackResult(
     List<Service> services,
     List<String> notices,
     String diff,
-    List<BindMapping> mounts) {
+    List<BindMapping> mounts,
+    Optional<SortedMap<VariableName, String>> passwords) {
   public DeployStackResult {
     mounts = List.copyOf(mounts);
+    passwords = passwords.map(SortedCopies::copy).filter(all -> !all.isEmpty());
     services = List.copyOf(services);
     notices = List.copyOf(notices);
   }
@@ -36,11 +43,17 @@ public record DeployStackResult(
       List<Service> services,
       List<String> notices,
       String diff) {
-    this(stack, outcome, content, services, notices, diff, List.of());
+    this(stack, outcome, content, services, notices, diff, List.of(), Optional.empty());
   }
 
   public DeployStackResult withMounts(List<BindMapping> newMounts) {
-    return new DeployStackResult(stack, outcome, content, services, notices, diff, newMounts);
+    return new DeployStackResult(
+        stack, outcome, content, services, notices, diff, newMounts, passwords);
+  }
+
+  public DeployStackResult withPasswords(SortedMap<VariableName, String> generated) {
+    return new DeployStackResult(
+        stack, outcome, content, services, notices, diff, mounts, Optional.of(generated));
   }
 
   /** For a change without a compose file. */

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.api;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
@@ -16,6 +17,7 @@ import org.personalcontainers.core.spec.StackName;
  * @param overrides the replicas and images that were changed on the cluster and differ from the
  *     file
  * @param urls the HTTPS URLs that its Traefik labels define
+ * @param notes the text of {@code x-notes}; secret values are masked
  */
 public record StackDetails(
     StackName name,
@@ -23,7 +25,8 @@ public record StackDetails(
     String text,
     SortedMap<VariableName, String> settings,
     SortedMap<ServiceName, ServiceOverride> overrides,
-    List<String> urls) {
+    List<String> urls,
+    Optional<String> notes) {
   public StackDetails {
     settings = SortedCopies.copy(settings);
     overrides = SortedCopies.copy(overrides);

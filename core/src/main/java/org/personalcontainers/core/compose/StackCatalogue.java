@@ -20,7 +20,16 @@ public final class StackCatalogue {
 
   /** Returns the compose file of a built-in stack, or empty if there is no such stack. */
   public static Optional<byte[]> find(String name) {
-    return NAMES.contains(name) ? Optional.of(read(name + "/stack.yml")) : Optional.empty();
+    return NAMES.contains(name) ? read(name + "/stack.yml") : Optional.empty();
+  }
+
+  /** Returns a file next to the compose file of a built-in stack, such as a config. */
+  public static Optional<byte[]> file(String name, LocalFilePath path) {
+    return NAMES.contains(name) && !path.isOutside() ? read(name + "/" + path) : Optional.empty();
+  }
+
+  public static String readme(String name) {
+    return new String(read(name + "/README.md").orElseThrow(), StandardCharsets.UTF_8);
   }
 
   /** Returns whether a built-in stack has a setting with this name. */
@@ -32,16 +41,12 @@ public final class StackCatalogue {
 
   /** Returns the heading of the stack's README, without the stack name. */
   public static String description(String name) {
-    String readme = new String(read(name + "/README.md"), StandardCharsets.UTF_8);
-    return readme.lines().findFirst().orElse("").replaceFirst("^# " + name + ": ", "");
+    return readme(name).lines().findFirst().orElse("").replaceFirst("^# " + name + ": ", "");
   }
 
-  private static byte[] read(String path) {
+  private static Optional<byte[]> read(String path) {
     try (InputStream file = StackCatalogue.class.getResourceAsStream("/catalogue/" + path)) {
-      if (file == null) {
-        throw new IllegalStateException(path + " is missing from the catalogue");
-      }
-      return file.readAllBytes();
+      return file == null ? Optional.empty() : Optional.of(file.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the catalogue", e);
     }

@@ -2,6 +2,7 @@ package org.personalcontainers.core.compose;
 
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,6 +24,9 @@ public record StackSetting(
     String question,
     Optional<String> defaultText,
     Optional<VariableName> when) {
+  /** The bcrypt algorithm ignores any further bytes. */
+  public static final int MAX_PASSWORD_BYTES = 71;
+
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
   private static final Set<String> YES = Set.of("yes", "y", "true");
   private static final Set<String> NO = Set.of("no", "n", "false");
@@ -37,6 +41,8 @@ public record StackSetting(
     DOMAIN("a domain, such as home.example.org"),
     /** Never displayed. */
     SECRET("a secret"),
+    /** A secret that the manager generates unless the user sets one. */
+    PASSWORD("at most " + MAX_PASSWORD_BYTES + " bytes without control characters"),
     /** Comma-separated htpasswd lines, or empty. */
     LOGIN("an htpasswd line (USER:HASH)");
 
@@ -55,9 +61,9 @@ public record StackSetting(
     }
   }
 
-  /** Returns false for an advanced setting, which has a default and no question. */
+  /** Returns false for a password, and for a setting that has a default and no question. */
   public boolean isPrompted() {
-    return defaultText.isEmpty() || !question.isEmpty();
+    return !isPassword() && (defaultText.isEmpty() || !question.isEmpty());
   }
 
   /** Returns whether the setting applies, given the values that are known so far. */
@@ -71,7 +77,16 @@ public record StackSetting(
   }
 
   public boolean isSecret() {
-    return kind == Kind.SECRET;
+    return kind == Kind.SECRET || isPassword();
+  }
+
+  public boolean isPassword() {
+    return kind == Kind.PASSWORD;
+  }
+
+  /** Returns the variable that holds the bcrypt hash of a password. */
+  public VariableName hashName() {
+    return new VariableName(name + "_BCRYPT");
   }
 
   /** Validates and normalizes user input. */
@@ -79,11 +94,20 @@ public record StackSetting(
     return switch (kind) {
       case TEXT -> new VariableValue.Plain(text);
       case SECRET -> new VariableValue.Secret(text);
+      case PASSWORD -> new VariableValue.Secret(parsePassword(text));
       case NUMBER -> new VariableValue.Plain(parseNumber(text));
       case FLAG -> new VariableValue.Plain(parseFlag(text));
       case LOGIN -> new VariableValue.Plain(parseLogins(text));
       case DOMAIN -> new VariableValue.Plain(text.isEmpty() ? "" : new DomainName(text).value());
     };
+  }
+
+  private String parsePassword(String text) {
+    if (text.getBytes(StandardCharsets.UTF_8).length > MAX_PASSWORD_BYTES
+        || text.chars().anyMatch(Character::isISOControl)) {
+      throw new InvalidValueException("invalid password", "use " + kind.expected());
+    }
+    return text;
   }
 
   private String parseNumber(String text) {

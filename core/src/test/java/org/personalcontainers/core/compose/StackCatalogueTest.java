@@ -25,7 +25,12 @@ class StackCatalogueTest {
   @Test
   void listsEveryStackInDirectory() throws IOException {
     try (Stream<Path> stacks = Files.list(STACKS)) {
-      List<String> names = stacks.map(path -> path.getFileName().toString()).sorted().toList();
+      List<String> names =
+          stacks
+              .filter(Files::isDirectory)
+              .map(path -> path.getFileName().toString())
+              .sorted()
+              .toList();
       assertEquals(names, StackCatalogue.NAMES);
     }
   }
@@ -62,8 +67,7 @@ class StackCatalogueTest {
       String text = new String(StackCatalogue.find(name).orElseThrow(), UTF_8);
       String readme = Files.readString(STACKS.resolve(name).resolve("README.md"));
       for (StackSetting setting : ComposeYaml.settings(text, VariableValues.NONE)) {
-        assertTrue(
-            !setting.question().isEmpty() || setting.defaultText().isPresent(), setting::toString);
+        assertTrue(!setting.question().isEmpty() || !setting.isPrompted(), setting::toString);
         assertTrue(readme.contains("| `" + setting.name() + "` |"), setting.name().value());
       }
     }

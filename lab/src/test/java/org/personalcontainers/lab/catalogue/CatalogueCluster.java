@@ -65,6 +65,16 @@ record CatalogueCluster(RealLab lab) {
             .toArray(String[]::new));
   }
 
+  /** Returns the value of a password setting, such as ADMIN_PASSWORD. */
+  String password(String stack, String setting) {
+    return pcctl("stack", "password", stack)
+        .lines()
+        .filter(line -> line.startsWith(setting + " "))
+        .map(line -> line.substring(setting.length()).strip())
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** Runs pcctl on the first node and returns its standard output. Fails the test on an error. */
   String pcctl(String... arguments) {
     String[] command =

@@ -20,6 +20,7 @@ import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RestartStackRequest;
 import org.personalcontainers.core.api.ScaleStackRequest;
 import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.StackPasswordList;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.SpecStackSettings;
@@ -29,6 +30,7 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.registry.ImageUpdateRecord;
@@ -36,6 +38,7 @@ import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.ServiceOverrider;
 import org.personalcontainers.manager.stack.StackHistoryView;
+import org.personalcontainers.manager.stack.StackPasswords;
 import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.manager.stack.StackStartStop;
@@ -54,6 +57,7 @@ record StackEndpoints(
         ApiRoute.of(ApiEndpoints.GET_STACK_SOURCE, this::source),
         ApiRoute.of(ApiEndpoints.GET_STACK, request -> historyView(request).details(request)),
         ApiRoute.of(ApiEndpoints.GET_STACK_HISTORY, request -> historyView(request).history()),
+        ApiRoute.of(ApiEndpoints.READ_STACK_PASSWORDS, this::passwords),
         ApiRoute.of(ApiEndpoints.SCALE_STACK, this::scale),
         ApiRoute.of(ApiEndpoints.RESTART_STACK, this::restart),
         ApiRoute.of(ApiEndpoints.DEPLOY_STACK, this::deploy),
@@ -162,6 +166,25 @@ record StackEndpoints(
     return value instanceof VariableValue.Secret && !value.reveal().isEmpty()
         ? new VariableValue.Secret("***")
         : value;
+  }
+
+  private StackPasswordList passwords(ApiRequest apiRequest) {
+    context.lastPass();
+    StackName name = apiRequest.path(ApiParameters.STACK);
+    SortedMap<VariableName, String> passwords =
+        new StackPasswords(StackRepository.of(context), name)
+            .of(new StackUpdater(context, name).effectiveRevision());
+    if (passwords.isEmpty()) {
+      throw ApiException.notFound(
+          "no passwords are stored for stack \"" + name + "\"",
+          "to list its settings, run: pcctl stack show " + name);
+    }
+    context.recordEvent(
+        apiRequest,
+        EventType.STACK_PASSWORDS_READ,
+        EventSubject.Kind.STACK.named(name),
+        "read the passwords of stack " + name);
+    return new StackPasswordList(passwords);
   }
 
   private DeployStackResult deploy(ApiRequest apiRequest, DeployStackRequest request)

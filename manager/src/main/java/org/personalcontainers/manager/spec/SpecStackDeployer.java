@@ -35,6 +35,7 @@ import org.personalcontainers.manager.stack.StackRevisionRetention;
 import org.personalcontainers.manager.stack.StackStateLookup;
 import org.personalcontainers.manager.stack.TraefikNameCheck;
 import org.personalcontainers.manager.stack.VolumePlacement;
+import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
 
@@ -51,7 +52,7 @@ public record SpecStackDeployer(
     Function<ClusterState, PlanningInput> planningInput,
     Attribution attribution) {
   /** Limits what is committed together with the spec. */
-  private static final int MAX_BYTES = DocumentSet.MAX_COMMIT_BYTES / 3;
+  private static final int MAX_BYTES = DocumentSet.MAX_COMMIT_BYTES / 2;
 
   private static final int MAX_WRITES = DocumentSet.MAX_COMMIT_WRITES / 2;
 
@@ -216,10 +217,6 @@ public record SpecStackDeployer(
                   before,
                   VolumePlacement.fromRecords(planningInput.apply(state), repository))
               .parse(request, state.spec(), attribution);
-      if (!repository.documents().keySet().containsAll(parsed.files().keySet())) {
-        // New large files do not fit into this commit.
-        return Optional.empty();
-      }
       StackRevision revision =
           parsed
               .revision()
@@ -234,9 +231,25 @@ public record SpecStackDeployer(
               resolved ->
                   StackStateLookup.desired(resolved, existing).withSettings(specSettings.content()))
           .map(desired -> retention.withFallbacks(desired, revision))
-          .map(desired -> new Deployment(retention.writes(revision), desired));
+          .map(desired -> new Deployment(withFiles(retention.writes(revision), parsed), desired));
     } catch (ApiException needsOperator) {
       return Optional.empty();
     }
+  }
+
+  /** Adds the large files that are not stored yet. */
+  private List<DocumentWrite> withFiles(
+      List<DocumentWrite> writes, DeployRequestParser.Parsed parsed) {
+    List<DocumentWrite> all = new ArrayList<>(writes);
+    parsed
+        .files()
+        .forEach(
+            (name, text) -> {
+              if (!repository.documents().containsKey(name)) {
+                all.add(
+                    new DocumentWrite.Put(name, DocumentWrite.ABSENT, DocumentContent.of(text)));
+              }
+            });
+    return all;
   }
 }

@@ -56,6 +56,7 @@ public record DeployRequestParser(
    *
    * @param hostNames the host names that it serves over HTTPS
    * @param files the documents that must be stored before the revision
+   * @param generated the passwords that were generated for this revision
    */
   public record Parsed(
       StackRevision revision,
@@ -63,19 +64,28 @@ public record DeployRequestParser(
       SortedSet<CertificateDomain> hostNames,
       List<ExternalReferences.Reference> externals,
       List<BindMapping> mounts,
-      Map<DocumentName, String> files) {}
+      Map<DocumentName, String> files,
+      SortedMap<VariableName, String> generated) {
+    @Override
+    public String toString() {
+      return "Parsed[" + revision + "]";
+    }
+  }
 
   public Parsed parse(DeployStackRequest request, ClusterSpec spec, Attribution attribution) {
     LocalBindPlan binds = new LocalBindPlan(name, spec);
     Map<DocumentName, String> largeFiles = new TreeMap<>();
     checkNoConflictWithSpec(request);
     VariableValues settingValues = settingValues(request);
-    VariableValues values =
+    VariableValues given =
         VariableValues.merge(
             specSettings.values(),
             settingValues,
             new VariableValues(request.values()),
             VariableValues.builtIn(name));
+    StackPasswords.Resolved passwords =
+        new StackPasswords(repository, name).resolve(request.text(), given, previous);
+    VariableValues values = VariableValues.merge(passwords.values(), given);
     return switch (ComposeYaml.parse(request.file(), request.text(), values)) {
       case ComposeParseResult.Invalid(List<FileProblem> problems) ->
           throw ApiException.invalidStack(problems);
@@ -85,16 +95,18 @@ public record DeployRequestParser(
             render(
                 request,
                 placed.file(),
-                valuesToStore(request, settingValues),
+                VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
                 attribution,
                 binds,
                 largeFiles),
-            Stream.concat(warnings(request, warnings).stream(), placed.warnings().stream())
+            Stream.of(warnings(request, warnings), placed.warnings(), passwords.warnings())
+                .flatMap(List::stream)
                 .toList(),
             TraefikHostNames.of(file),
             ExternalReferences.of(file),
             binds.mappings(),
-            largeFiles);
+            largeFiles,
+            passwords.generated());
       }
     };
   }

@@ -1,14 +1,17 @@
 package org.personalcontainers.manager.stack;
 
+import java.nio.charset.StandardCharsets;
 import java.util.AbstractMap;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
+import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.manager.cluster.ApiException;
 
 /**
@@ -25,8 +28,18 @@ final class RequestFiles extends AbstractMap<LocalFilePath, byte[]> {
 
   @Override
   public byte @Nullable [] get(@Nullable Object path) {
-    String text = path instanceof LocalFilePath ? request.files().get(path) : null;
-    return text == null ? null : decode(String.valueOf(path), text);
+    if (!(path instanceof LocalFilePath file)) {
+      return null;
+    }
+    String text = request.files().get(file);
+    return text == null ? fromCatalogue(file).orElse(null) : decode(file.value(), text);
+  }
+
+  /** A request with the unchanged compose file of a catalogue stack can omit its other files. */
+  private Optional<byte[]> fromCatalogue(LocalFilePath path) {
+    return StackCatalogue.find(request.file())
+        .filter(compose -> new String(compose, StandardCharsets.UTF_8).equals(request.text()))
+        .flatMap(_ -> StackCatalogue.file(request.file(), path));
   }
 
   @Override

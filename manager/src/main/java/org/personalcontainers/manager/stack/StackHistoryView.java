@@ -13,10 +13,13 @@ import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.RequestContext;
@@ -44,17 +47,22 @@ public record StackHistoryView(ApiContext context, StackName name) {
             .map(updater::revision)
             .or(updater::effectiveRevision)
             .orElseThrow(updater::notManaged);
+    SortedMap<VariableName, String> settings = settings(revision, request.caller().role());
+    SortedMap<VariableName, VariableValue> masked =
+        new TreeMap<>(VariableValues.builtIn(name).byName());
+    settings.forEach((variable, text) -> masked.put(variable, new VariableValue.Plain(text)));
     return new StackDetails(
         name,
         entry(revision, statuses),
         revision.text(),
-        settings(revision, request.caller().role()),
+        settings,
         revision.overrides(),
         RenderedServices.parse(revision.stack().compose())
             .map(
                 services ->
                     StackUrls.of(services.file(), context.state().spec().ingress().internalPort()))
-            .orElseGet(List::of));
+            .orElseGet(List::of),
+        StackExtensions.notes(revision.text(), new VariableValues(masked)));
   }
 
   /** Returns the status of the current revision, and of the running one if it is another. */
@@ -119,6 +127,9 @@ public record StackHistoryView(ApiContext context, StackName name) {
                           && (role != UserRole.ADMIN || variable.isLikelySecret()));
               settings.put(variable, isHidden && !value.reveal().isEmpty() ? MASK : value.reveal());
             });
+    ComposeYaml.settings(revision.text(), declared).stream()
+        .filter(StackSetting::isPassword)
+        .forEach(password -> settings.remove(password.hashName()));
     return settings;
   }
 }

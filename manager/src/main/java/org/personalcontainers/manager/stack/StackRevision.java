@@ -20,7 +20,9 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.image.AutoUpdate;
+import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -288,6 +290,12 @@ public record StackRevision(
     return !SpecStackSettings.of(spec, name, file, text, values())
         .variables()
         .equals(specSettings.variables());
+  }
+
+  /** Returns the registry login that the file declares. */
+  public Optional<RegistryCredential> registryLogin(StackName name) {
+    return StackExtensions.registryLogin(
+        text, VariableValues.merge(specSettings.values(), values(), VariableValues.builtIn(name)));
   }
 
   public SecretReferences secretUses() {

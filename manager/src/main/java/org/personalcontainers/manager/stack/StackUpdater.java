@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -31,6 +33,7 @@ import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.history.LineDiff;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.store.DocumentWrite;
 
 /** Deploys, rolls back and removes one stack. */
 public record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup) {
@@ -45,6 +48,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     StackAuthorizer.of(context, apiRequest).checkChange(name);
     DeployRequestParser.Parsed parsed =
         parser(request).parse(request, context.state().spec(), context.attribution(apiRequest));
+    if (parsed.revision().registryLogin(name).isPresent()) {
+      apiRequest.caller().require(UserRole.ADMIN, "deploying a stack with x-registry-login");
+    }
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = new ArrayList<>(parsed.warnings());
     warnings.addAll(
@@ -67,8 +73,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
       return submit(revision, warnings, apiRequest).withMounts(parsed.mounts());
     }
-    return new StackFileWriter(context)
-        .commitWith(parsed.files(), () -> submit(revision, warnings, apiRequest));
+    DeployStackResult result =
+        new StackFileWriter(context)
+            .commitWith(parsed.files(), () -> submit(revision, warnings, apiRequest));
+    return result.outcome() == Outcome.CHANGED ? result.withPasswords(parsed.generated()) : result;
   }
 
   /** Without a certificate, browsers show a warning whose cause is not obvious. */
@@ -388,9 +396,16 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     List<DeployStackResult.Service> services = removedServices();
     ContentHash content = lookup.currentContent().orElse(ContentHash.of(new byte[0]));
     List<String> warnings = new ArrayList<>(stillInSpecWarnings());
-    currentRevision()
-        .map(new RetainedDataWarnings(context.state().spec())::of)
-        .ifPresent(warnings::addAll);
+    RetainedDataWarnings data = new RetainedDataWarnings(context.state().spec());
+    Optional<StackRevision> withData = currentRevision().filter(last -> !data.of(last).isEmpty());
+    withData.map(data::of).ifPresent(warnings::addAll);
+    List<DocumentWrite> passwords =
+        withData
+            .map(new StackPasswords(StackRepository.of(context), name)::retain)
+            .orElse(List.of());
+    if (!passwords.isEmpty()) {
+      warnings.add("the stack's passwords are kept too, so that a new deployment can use the data");
+    }
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
       return new DeployStackResult(name, Outcome.DRY_RUN, content, services, warnings);
     }
@@ -398,7 +413,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         state ->
             new Proposal.Accepted(
                 state.withStacks(lookup.with(state.stacks(), new DesiredStack.Removed())),
-                StackRepository.of(context).deleteRevisions(name)));
+                Stream.concat(
+                        StackRepository.of(context).deleteRevisions(name).stream(),
+                        passwords.stream())
+                    .toList()));
     new StackFileWriter(context).cleanUp();
     return new DeployStackResult(name, Outcome.CHANGED, content, services, warnings);
   }

@@ -83,6 +83,7 @@ class ApiRolesTest {
       admin POST /v1/approvals/{approval}
       admin PUT /v1/spec
       deployer GET /v1/registries
+      admin POST /v1/stacks/{stack}/passwords
       admin PUT /v1/registries/{registry}
       admin DELETE /v1/registries/{registry}
       admin POST /v1/rollback

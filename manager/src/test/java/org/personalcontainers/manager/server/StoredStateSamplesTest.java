@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.api.StackPasswordList;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.JsonText;
@@ -83,6 +84,7 @@ final class StoredStateSamplesTest {
           json("secret", SecretRecord.class),
           json("stack", StackRevision.class),
           text("stack-file", GzipCodec::decode),
+          json("stack-passwords", StackPasswordList.class),
           json("user", UserRecord.class),
           json("vault", EncryptionMarker.class),
           json("volume-pins", VolumePins.StoredPins.class));

@@ -37,7 +37,7 @@ final class ComposeSchema {
       new AnyKeys(
           MappingSchemaBuilder.of(ScalarType.TEXT, "question", "when")
               .and(ScalarType.LABEL, "default")
-              .and(oneOf("text", "number", "flag", "domain", "secret", "login"), "type")
+              .and(oneOf("text", "number", "flag", "domain", "secret", "password", "login"), "type")
               .build());
 
   private ComposeSchema() {}

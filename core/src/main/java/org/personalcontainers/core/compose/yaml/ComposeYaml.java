@@ -72,6 +72,7 @@ public final class ComposeYaml {
     ComposeFile file =
         new ComposeDocumentParser(interpolator, diagnostics)
             .parse(translate(OnlyIfFilter.apply(document), diagnostics), all);
+    StackExtensions.validate(tree, normalizer, diagnostics);
     interpolator.reportMissing(all.byName().keySet());
     return problems.isEmpty()
         ? new ComposeParseResult.Parsed(file, diagnostics.warnings())
@@ -112,6 +113,19 @@ public final class ComposeYaml {
         yield settings(lines, tree, values, new ComposeDiagnostics(context, context)).settings();
       }
     };
+  }
+
+  /** Returns the values as {@link #parse} uses them, with the defaults of the file's settings. */
+  public static VariableValues withDefaults(String text, VariableValues values) {
+    ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
+    return SourceText.of(text, context) instanceof SourceText.Lines(var lines)
+        ? settings(
+                lines,
+                new YamlTreeReader(lines, context).read(),
+                values,
+                new ComposeDiagnostics(context, context))
+            .applyTo(values)
+        : values;
   }
 
   /** Returns the file as it was written, without interpolation. Errors are ignored. */

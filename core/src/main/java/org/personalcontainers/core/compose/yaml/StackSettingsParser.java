@@ -20,6 +20,9 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 final class StackSettingsParser {
   static final String KEY = "x-settings";
 
+  /** Leaves room for the suffix of the hash variable. */
+  private static final int MAX_PASSWORD_NAME_LENGTH = 200;
+
   private final Interpolator interpolator;
   private final ComposeDiagnostics diagnostics;
   private final Map<StackSetting, ComposeNode> settings = new LinkedHashMap<>();
@@ -88,12 +91,25 @@ final class StackSettingsParser {
 
   private Optional<VariableName> name(Entry entry, ComposeNode node) {
     try {
-      return Optional.of(new VariableName(entry.key()));
+      VariableName name = new VariableName(entry.key());
+      if (node.child("type").filter(type -> type.hasText("password")).isPresent()) {
+        checkPassword(name, node);
+      }
+      return Optional.of(name);
     } catch (InvalidValueException invalid) {
       diagnostics
           .problems()
           .add(node.path(), entry.position(), invalid.problem(), invalid.remedy());
       return Optional.empty();
+    }
+  }
+
+  private static void checkPassword(VariableName name, ComposeNode node) {
+    if (node.child("default").isPresent() || name.value().length() > MAX_PASSWORD_NAME_LENGTH) {
+      throw new InvalidValueException(
+          "a password must have no default, and a name of at most %d characters"
+              .formatted(MAX_PASSWORD_NAME_LENGTH),
+          "remove the default; the cluster generates the value");
     }
   }
 
@@ -121,6 +137,19 @@ final class StackSettingsParser {
                 .ifPresent(value -> values.put(setting.name(), value));
           }
         });
+    settings().stream()
+        .filter(StackSetting::isPassword)
+        .forEach(password -> addPlaceholders(password, values));
     return new VariableValues(values);
+  }
+
+  /** Lets a client validate the file. The manager sets the real values before it parses it. */
+  private static void addPlaceholders(
+      StackSetting password, SortedMap<VariableName, VariableValue> values) {
+    VariableValue placeholder =
+        new VariableValue.Secret(password.isApplicable(new VariableValues(values)) ? "***" : "");
+    values.merge(
+        password.name(), placeholder, (set, _) -> set.reveal().isEmpty() ? placeholder : set);
+    values.putIfAbsent(password.hashName(), placeholder);
   }
 }

@@ -1,0 +1,111 @@
+package org.personalcontainers.core.compose.yaml;
+
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.image.RegistryCredential;
+import org.personalcontainers.core.image.RegistryHost;
+import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.spec.tree.ParseContext;
+import org.personalcontainers.core.spec.tree.SourceText;
+import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.spec.tree.YamlTreeReader;
+
+/** Reads the top-level extension keys {@code x-notes} and {@code x-registry-login}. */
+public final class StackExtensions {
+  private static final String NOTES = "x-notes";
+  private static final String REGISTRY_LOGIN = "x-registry-login";
+  private static final ValueSchema LOGIN_SCHEMA =
+      MappingSchemaBuilder.of(ValueSchema.ScalarType.TEXT, "registry", "username", "password")
+          .build();
+
+  private StackExtensions() {}
+
+  /** Returns the notes with secret values masked, or empty if the file has none. */
+  public static Optional<String> notes(String text, VariableValues values) {
+    return read(
+        text,
+        values,
+        value ->
+            value instanceof VariableValue.Secret && !value.reveal().isEmpty()
+                ? new VariableValue.Plain("***")
+                : value,
+        (tree, normalizer, _) -> parseNotes(tree, normalizer));
+  }
+
+  /** Returns the login that the cluster has while the stack is deployed. Its ID is empty. */
+  public static Optional<RegistryCredential> registryLogin(String text, VariableValues values) {
+    return text.contains(REGISTRY_LOGIN)
+        ? read(text, values, value -> value, StackExtensions::parseLogin)
+        : Optional.empty();
+  }
+
+  static void validate(
+      YamlNode.Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {
+    parseNotes(tree, normalizer);
+    parseLogin(tree, normalizer, diagnostics);
+  }
+
+  private interface Parser<T> {
+    Optional<T> parse(
+        YamlNode.Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics);
+  }
+
+  /** Errors are ignored, because {@link ComposeYaml#parse} has reported them. */
+  private static <T> Optional<T> read(
+      String text, VariableValues values, UnaryOperator<VariableValue> filter, Parser<T> parser) {
+    ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
+    if (!(SourceText.of(text, context) instanceof SourceText.Lines(var lines))) {
+      return Optional.empty();
+    }
+    ComposeDiagnostics diagnostics = new ComposeDiagnostics(context, context);
+    YamlNode.Mapping tree = new YamlTreeReader(lines, context).read();
+    VariableValues all = ComposeYaml.withDefaults(text, values);
+    Interpolator interpolator =
+        new Interpolator(name -> all.find(name).map(filter), new DollarSignLocator(lines), context);
+    return parser.parse(tree, new ComposeNormalizer(interpolator, diagnostics), diagnostics);
+  }
+
+  private static Optional<String> parseNotes(YamlNode.Mapping tree, ComposeNormalizer normalizer) {
+    return normalize(tree, NOTES, ValueSchema.ScalarType.TEXT, normalizer)
+        .flatMap(ComposeNode::text)
+        .map(notes -> notes.replaceAll("[\\p{Cc}&&[^\\n]]", " ").strip())
+        .filter(notes -> !notes.isEmpty());
+  }
+
+  private static Optional<RegistryCredential> parseLogin(
+      YamlNode.Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {
+    ComposeNode login = normalize(tree, REGISTRY_LOGIN, LOGIN_SCHEMA, normalizer).orElse(null);
+    if (login == null) {
+      return Optional.empty();
+    }
+    Optional<RegistryHost> registry =
+        login
+            .child("registry")
+            .flatMap(ComposeNode::scalar)
+            .flatMap(host -> diagnostics.parse(login.path(), host, RegistryHost::parse));
+    Optional<String> username = login.child("username").flatMap(ComposeNode::text);
+    Optional<String> password = login.child("password").flatMap(ComposeNode::text);
+    if (registry.isPresent() && username.isPresent() && password.isPresent()) {
+      return Optional.of(
+          new RegistryCredential(registry.get(), username.get(), password.get(), ""));
+    }
+    if (Stream.of("registry", "username", "password")
+        .anyMatch(
+            key -> new ComposeNode(KeyPath.ROOT, tree).descendant(REGISTRY_LOGIN, key).isEmpty())) {
+      diagnostics.reject(
+          login.path(), login.tree(), "a key is missing", "set registry, username and password");
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<ComposeNode> normalize(
+      YamlNode.Mapping tree, String key, ValueSchema schema, ComposeNormalizer normalizer) {
+    KeyPath path = KeyPath.ROOT.key(key);
+    return tree.entry(key)
+        .flatMap(entry -> normalizer.normalize(path, schema, entry.value()))
+        .map(value -> new ComposeNode(path, value));
+  }
+}
