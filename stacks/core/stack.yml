@@ -81,8 +81,10 @@ services:
       placement:
         # The cluster sets this label to false on nodes that are not ingress nodes.
         constraints: [node.labels.org.personalcontainers.ingress != false]
-      # The dashboard at admin.DOMAIN, enabled only if DOMAIN and DASHBOARD_AUTH are set.
       labels:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8080"
+        # The dashboard at admin.DOMAIN, enabled only if DOMAIN and DASHBOARD_AUTH are set.
         traefik.enable: "${DOMAIN:+${DASHBOARD_AUTH:+true}}"
         traefik.http.routers.dashboard.rule: "Host(`admin.${DOMAIN}`)"
         traefik.http.routers.dashboard.entrypoints: ${PCCTL_ADMIN_ENTRYPOINT:-websecure}

@@ -1,5 +1,9 @@
 package org.personalcontainers.agent;
 
+import java.time.InstantSource;
+import org.personalcontainers.agent.prometheus.PrometheusFiles;
+import org.personalcontainers.agent.prometheus.DockerMetricsEndpoint;
+import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -227,7 +231,12 @@ final class Agent implements AutoCloseable {
     Thread.ofVirtual().name("join-service").start(agent.joinService::run);
     Thread.ofVirtual().name("mount-maintenance").start(agent.mountMaintenance::run);
     Thread.ofVirtual().name("internal-ingress").start(agent::followAddresses);
+    Thread.ofVirtual().name("prometheus-files").start(() -> agent.prometheusFiles().run(log));
     return agent;
+  }
+
+  private PrometheusFiles prometheusFiles() {
+    return new PrometheusFiles(paths.prometheus(), paths.dockerSocket(), PrometheusFiles.ManagerNodes.overTls(joinService::swarmManagers, joinService::tls), InstantSource.system());
   }
 
   private DockerEventWatcher eventWatcher() {
@@ -324,7 +333,7 @@ final class Agent implements AutoCloseable {
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {
     ManagerMembershipProxy membership = new ManagerMembershipProxy(manager, paths.managerSocket());
     ExecEndpoint exec = new ExecEndpoint(paths.dockerSocket());
-    return new AgentRouter(authorizer)
+    return metricsRoutes(new AgentRouter(authorizer))
         .route(Permission.EXECUTE, "POST /v1/exec", exec::start)
         .route(Permission.EXECUTE, "POST /v1/exec/input", exec::input)
         .route(Permission.OBSERVE, "GET /v1/node", request -> agentInfo())
@@ -360,7 +369,6 @@ final class Agent implements AutoCloseable {
         .route(Permission.EXECUTE, "POST /v1/uploads", uploads)
         .route(Permission.EXECUTE, "GET /v1/join-token", new JoinTokenEndpoint(docker))
         .route(Permission.EXECUTE, "POST " + RegistryRequest.PATH, this::registry)
-        .route(Permission.METRICS, "GET /metrics", new AgentMetrics(recorder, jobs, poller))
         .route(Permission.OBSERVE, "GET /v1/join-requests", joinService::handleOperatorRequest)
         .route(Permission.BOOTSTRAP, "POST /v1/manager", manager)
         .route(
@@ -372,6 +380,13 @@ final class Agent implements AutoCloseable {
         .route(Permission.ADMIT, "GET /v1/bootstrap-candidates", joinService::handleManagerRequest)
         .route(Permission.ADMIT, "POST /v1/claims", joinService::handleManagerRequest)
         .route(Permission.ADMIT, "POST /v1/admissions", joinService::handleManagerRequest);
+  }
+
+  private AgentRouter metricsRoutes(AgentRouter router) {
+    return router
+        .route(Permission.METRICS, "GET /metrics", new AgentMetrics(recorder, jobs, poller))
+        .route(Permission.METRICS, "GET " + DockerMetricsEndpoint.PATH, new DockerMetricsEndpoint(paths.dockerMetricsSocket()))
+        .route(Permission.ROUTES, "GET " + ScrapeTargetEndpoint.PATH, new ScrapeTargetEndpoint(paths.dockerSocket(), largeResponseLock));
   }
 
   private ServerResponse registry(ServerRequest request) {

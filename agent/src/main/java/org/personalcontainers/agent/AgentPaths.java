@@ -50,6 +50,15 @@ record AgentPaths(Path root, int portNumber) {
     return root.resolve("run/docker.sock");
   }
 
+  Path dockerMetricsSocket() {
+    return root.resolve("run/docker/metrics.sock");
+  }
+
+  /** The directory that the Prometheus container mounts. */
+  Path prometheus() {
+    return stateDirectory().resolve("prometheus");
+  }
+
   /** The directory that the ingress container mounts. */
   Path ingress() {
     return socketDirectory().resolve("ingress");

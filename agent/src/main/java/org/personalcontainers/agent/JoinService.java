@@ -110,7 +110,7 @@ final class JoinService implements AutoCloseable {
   /**
    * The swarm managers are also the cluster's managers, and every swarm node knows their addresses.
    */
-  private List<IpAddress> swarmManagers() {
+  List<IpAddress> swarmManagers() {
     Set<IpAddress> addresses =
         SwarmMemberReader.of(paths.dockerSocket()).managers().ifKnown().orElse(Set.of());
     return addresses.stream().sorted().toList();

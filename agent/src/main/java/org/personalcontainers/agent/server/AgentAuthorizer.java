@@ -35,7 +35,7 @@ public final class AgentAuthorizer {
     OBSERVE,
     /** Execute steps, run commands in containers, and read the swarm join tokens. */
     EXECUTE,
-    /** Read the routing information that Traefik uses. */
+    /** Read the routing information that Traefik uses, and the targets of Prometheus. */
     ROUTES,
     /** Read metrics. */
     METRICS,

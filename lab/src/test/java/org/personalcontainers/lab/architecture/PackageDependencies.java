@@ -33,6 +33,7 @@ record PackageDependencies(String root) {
           Map.entry("agent.join", Set.of()),
           Map.entry("agent.exec", Set.of("agent.docker")),
           Map.entry("agent.logs", Set.of("agent.docker")),
+          Map.entry("agent.prometheus", Set.of("agent.docker")),
           Map.entry("agent.usage", Set.of("agent.docker")),
           Map.entry("agent.status", Set.of()),
           Map.entry("agent.upload", Set.of()),
@@ -69,6 +70,7 @@ record PackageDependencies(String root) {
               Set.of(
                   "manager.certificates",
                   "manager.cluster",
+                  "manager.join",
                   "manager.reconciler",
                   "manager.store")),
           Map.entry(

@@ -1,5 +1,9 @@
 package org.personalcontainers.manager.metrics;
 
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.personalcontainers.core.status.Brick;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -71,6 +75,14 @@ public final class ManagerMetrics implements RequestHandler {
     private final MultiGauge expiries =
         MultiGauge.builder(PREFIX + "certificate_expiry_seconds")
             .description("Seconds until the certificate expires; negative if it has expired")
+            .register(meters);
+    private final MultiGauge bricks =
+        MultiGauge.builder(PREFIX + "bricks")
+            .description("Number of bricks of the volume, by state")
+            .register(meters);
+    private final MultiGauge tasks =
+        MultiGauge.builder(PREFIX + "service_tasks")
+            .description("Number of desired and running tasks of the service")
             .register(meters);
 
     Registry(ReconcileCounters counters, ClusterAccess cluster) {
@@ -150,9 +162,11 @@ public final class ManagerMetrics implements RequestHandler {
       }
     }
 
-    /** Volumes and certificates change, so their rows are registered on each scrape. */
+    /** Volumes, services and certificates change, so their rows are registered on each scrape. */
     String scrape(ClusterAccess cluster, Instant now) {
-      heals.register(pendingHealRows(cluster), true);
+      heals.register(leaderRows(cluster, ManagerMetrics::pendingHealRows), true);
+      bricks.register(leaderRows(cluster, ManagerMetrics::brickRows), true);
+      tasks.register(leaderRows(cluster, ManagerMetrics::taskRows), true);
       expiries.register(certificateExpiryRows(cluster, now), true);
       return meters.scrape();
     }
@@ -226,11 +240,11 @@ public final class ManagerMetrics implements RequestHandler {
   }
 
   /** Only the leader has rows. */
-  private static List<Row<?>> pendingHealRows(ClusterAccess cluster) {
+  private static List<Row<?>> leaderRows(ClusterAccess cluster, Function<PlanningInput, List<Row<?>>> rows) {
     return cluster
         .lastPass()
         .map(ReconcilePass::input)
-        .map(ManagerMetrics::pendingHealRows)
+        .map(rows)
         .orElse(List.of());
   }
 
@@ -245,6 +259,32 @@ public final class ManagerMetrics implements RequestHandler {
           .forEach(
               volume ->
                   rows.add(Row.of(Tags.of("volume", volume.value()), pendingHeals(input, volume))));
+    }
+    return rows;
+  }
+
+  private static List<Row<?>> brickRows(PlanningInput input) {
+    List<Row<?>> rows = new ArrayList<>();
+    for (VolumeName name : input.spec().storage().volumes().keySet()) {
+      input.volume(name).ifPresent(volume -> {
+        for (Brick.State state : Brick.State.values()) {
+          long count = volume.bricks().stream().filter(brick -> brick.state() == state).count();
+          rows.add(Row.of(Tags.of("volume", name.value(), "state", state.name().toLowerCase(Locale.ROOT)), count));
+        }
+      });
+    }
+    return rows;
+  }
+
+  private static List<Row<?>> taskRows(PlanningInput input) {
+    List<Row<?>> rows = new ArrayList<>();
+    var stacks = input.swarm().flatMap(swarm -> swarm.cluster().stacks().ifKnown());
+    for (var stack : stacks.orElseGet(TreeMap::new).entrySet()) {
+      for (var service : stack.getValue().services().entrySet()) {
+        Tags tags = Tags.of("service", stack.getKey() + "_" + service.getKey());
+        rows.add(Row.of(tags.and("state", "desired"), service.getValue().desired()));
+        rows.add(Row.of(tags.and("state", "running"), service.getValue().running()));
+      }
     }
     return rows;
   }

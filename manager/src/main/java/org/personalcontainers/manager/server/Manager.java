@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.manager.metrics.MetricsCertificateEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +133,7 @@ public final class Manager implements AutoCloseable {
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
     RequestHandler routes =
         new ManagerMetrics(
-            metrics, lifecycle, clock, api.authenticator()::canReadMetrics, leaderForwarder);
+            metrics, lifecycle, clock, api.authenticator()::canReadMetrics, new MetricsCertificateEndpoint(lifecycle, clock, leaderForwarder));
 
     BoundedHttpServer socket =
         openSocket(

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.user;
 
+import org.personalcontainers.transport.enrollment.MetricsCertificate;
 import java.net.InetAddress;
 import java.util.Base64;
 import java.util.Optional;
@@ -84,17 +85,17 @@ public record UserAuthenticator(UserRepository users) {
     return request.peer().isNodeOrLocalUser() || canReadMetrics(request);
   }
 
-  /** Returns whether the peer is a node, is local, or has a key that is stored for a user. */
+  /** Returns whether the peer is a node, is local, is the cluster's Prometheus, or has a key that is stored for a user. */
   public boolean isMember(RemotePeer peer) {
     return peer.isNodeOrLocalUser()
-        || (peer instanceof RemotePeer.Certified certified && hasStoredKey(certified));
+        || (peer instanceof RemotePeer.Certified certified && isAccepted(certified));
   }
 
-  private boolean hasStoredKey(RemotePeer.Certified peer) {
+  private boolean isAccepted(RemotePeer.Certified peer) {
     return switch (peer.role()) {
       case USER -> findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.API).isPresent();
       case METRICS ->
-          findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.METRICS).isPresent();
+          peer.name().equals(MetricsCertificate.NAME) || findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.METRICS).isPresent();
       case AGENT, MANAGER -> false;
     };
   }
@@ -107,7 +108,7 @@ public record UserAuthenticator(UserRepository users) {
   public boolean canReadMetrics(ServerRequest request) {
     return switch (request.peer()) {
       case RemotePeer.LocalUser _ -> true;
-      case RemotePeer.Certified peer -> hasStoredKey(peer);
+      case RemotePeer.Certified peer -> isAccepted(peer);
       case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> hasValidToken(request);
     };
   }

@@ -99,7 +99,7 @@ class ManagerMetricsTest {
   void referenceListsAllMetricNames() throws Exception {
     assertEquals(
         names(Files.readString(PAGE), "`(personal_containers_manager_[a-z_]+)`"),
-        names(scrape(), "# TYPE ([a-z_]+) "));
+        names(scrape() + scrapeClusterWithStack(), "# TYPE ([a-z_]+) "));
   }
 
   @Test
@@ -137,18 +137,29 @@ class ManagerMetricsTest {
     assertMetric("personal_containers_manager_group_members 0.0");
   }
 
-  @Test
-  void exportsPendingHeals() throws Exception {
-    ManagerMetrics healing =
+  private String scrapeClusterWithStack() throws InterruptedException {
+    ManagerMetrics running =
         new ManagerMetrics(
             counters,
-            FakeClusterAccess.of(Path.of("src/test/resources/plans/nothing-to-do")),
+            FakeClusterAccess.of(Path.of("src/test/resources/plans/stack-runs")),
             () -> NOW,
             _ -> true,
             request -> ServerResponse.text(403, "next handler"));
     ServerRequest scrapeRequest =
         new ServerRequest("GET", "/metrics", new TreeMap<>(), new byte[0], ROOT);
-    String output = new String(healing.handle(scrapeRequest).body(), StandardCharsets.UTF_8);
+    return new String(running.handle(scrapeRequest).body(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void exportsBricksAndTasks() throws Exception {
+    String output = scrapeClusterWithStack();
+    assertTrue(output.contains("_bricks{state=\"online\",volume=\"docker\"} 3.0"), output);
+    assertTrue(output.contains("_service_tasks{service=\"blog_web\",state=\"running\"} 1.0"), output);
+  }
+
+  @Test
+  void exportsPendingHeals() throws Exception {
+    String output = scrapeClusterWithStack();
     assertTrue(
         output.contains("personal_containers_manager_heals_pending{volume=\"docker\"} 0.0"),
         output);
