@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.image;
 
+import java.util.Map;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
@@ -42,12 +43,18 @@ record GoToolchain(Path program) {
   }
 
   void install(ImagePart.GoModule module, Path scratch, RootFileSystem tree) {
+    install(module, Map.of(), scratch, tree);
+  }
+
+  /** Builds the module after replacing some of its files, which are given by relative path. */
+  void install(ImagePart.GoModule module, Map<String, String> replacements, Path scratch, RootFileSystem tree) {
     Path source = scratch.resolve("module");
     HostFiles.createDirectory(source);
     // Build in a copy: the module cache is read-only, and replace directives apply only to the
     // main module.
     HostCommand.of("cp", "-rT", "--no-preserve=mode", download(module), source.toString())
         .runChecked();
+    replacements.forEach((file, text) -> new RootFileSystem(source).write("/" + file, text));
     for (FileCopy copy : module.programs()) {
       Path built = scratch.resolve("built");
       build(module, source, copy.from(), built);

@@ -3,6 +3,7 @@ package org.personalcontainers.lab.image;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.lab.real.LabException;
 
 /** The images that the lab can build, and those that are known to be unavailable. */
@@ -13,7 +14,7 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
   }
 
   static ImageCatalogue standard() {
-    return new ImageCatalogue(ImageRecipes.ALL, ImageRecipes.UNAVAILABLE);
+    return new ImageCatalogue(Stream.of(ImageRecipes.ALL, MonitoringImages.ALL).flatMap(List::stream).toList(), ImageRecipes.UNAVAILABLE);
   }
 
   boolean contains(String name) {

@@ -51,6 +51,14 @@ sealed interface ImagePart {
     }
   }
 
+  /** A Go module in which one file is replaced, for a module that has no main package. */
+  record GoMain(GoModule module, String file, String source) implements ImagePart {
+    @Override
+    public String describe() {
+      return module.describe() + " with our own main package";
+    }
+  }
+
   /**
    * One file from a PyPI wheel for one architecture.
    *
@@ -117,6 +125,14 @@ sealed interface ImagePart {
     @Override
     public List<String> packages() {
       return List.of("busybox-static");
+    }
+  }
+
+  /** An empty directory that any user can write to. All files in an image belong to root. */
+  record WritableDirectory(String path) implements ImagePart {
+    @Override
+    public String describe() {
+      return path;
     }
   }
 

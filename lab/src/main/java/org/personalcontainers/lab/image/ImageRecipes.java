@@ -228,18 +228,18 @@ final class ImageRecipes {
             .volumes("/var/lib/postgresql/data"));
   }
 
-  private static ImagePart user(String name, int number, int group) {
+  static ImagePart user(String name, int number, int group) {
     return new ImagePart.TextFile(
         "/etc/passwd",
         "root:x:0:0:root:/root:/bin/sh\n%s:x:%d:%d::/home/%1$s:/bin/sh\n"
             .formatted(name, number, group));
   }
 
-  private static ImagePart group(String name, int number) {
+  static ImagePart group(String name, int number) {
     return new ImagePart.TextFile("/etc/group", "root:x:0:\n%s:x:%d:\n".formatted(name, number));
   }
 
-  private static String resource(String name) {
+  static String resource(String name) {
     try (InputStream stream = ImageRecipes.class.getResourceAsStream(name)) {
       return new String(
           Objects.requireNonNull(stream, name).readAllBytes(), StandardCharsets.UTF_8);

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.image;
 
+import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
 import org.personalcontainers.lab.real.HostFiles;
@@ -14,6 +15,11 @@ record LocalImageBuilder(Path home, CpuArchitecture architecture) implements Ima
     DebianFiles debian = fromDebian(recipe.packages(), scratch);
     recipe.parts().forEach(part -> install(part, debian, scratch, tree));
     tree.normalizePermissions();
+    for (ImagePart part : recipe.parts()) {
+      if (part instanceof ImagePart.WritableDirectory(String path)) {
+        tree.createWritableDirectory(path);
+      }
+    }
     new ImageArchive(recipe, architecture).write(tree, scratch, archive);
     HostFiles.deleteTree(scratch);
   }
@@ -27,6 +33,8 @@ record LocalImageBuilder(Path home, CpuArchitecture architecture) implements Ima
   private void install(ImagePart part, DebianFiles debian, Path scratch, RootFileSystem tree) {
     switch (part) {
       case ImagePart.GoModule module -> GoToolchain.onHost().install(module, scratch, tree);
+      case ImagePart.GoMain main -> GoToolchain.onHost().install(main.module(), Map.of(main.file(), main.source()), scratch, tree);
+      case ImagePart.WritableDirectory _ -> {} // Created after the permissions are normalized.
       case ImagePart.Wheel wheel -> new WheelExtractor(architecture).install(wheel, scratch, tree);
       case ImagePart.DebianPackage programs -> debian.install(programs, tree);
       case ImagePart.CaCertificates _ -> debian.installCaCertificates(tree);

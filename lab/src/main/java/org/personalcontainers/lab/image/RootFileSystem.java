@@ -57,9 +57,13 @@ record RootFileSystem(Path root) {
 
   /** Makes the permissions independent of the host's umask. */
   void normalizePermissions() {
-    HostFiles.createDirectory(resolve("/tmp"));
     HostCommand.of("chmod", "-R", "u+w,go-w,a+rX", root.toString()).runChecked();
-    HostCommand.of("chmod", "1777", resolve("/tmp").toString()).runChecked();
+    createWritableDirectory("/tmp");
+  }
+
+  void createWritableDirectory(String path) {
+    HostFiles.createDirectory(resolve(path));
+    HostCommand.of("chmod", "1777", resolve(path).toString()).runChecked();
   }
 
   private Path parent(String path) {
