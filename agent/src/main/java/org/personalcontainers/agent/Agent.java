@@ -1,9 +1,5 @@
 package org.personalcontainers.agent;
 
-import java.time.InstantSource;
-import org.personalcontainers.agent.prometheus.PrometheusFiles;
-import org.personalcontainers.agent.prometheus.DockerMetricsEndpoint;
-import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,6 +10,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,6 +41,9 @@ import org.personalcontainers.agent.jobs.PauseDetector;
 import org.personalcontainers.agent.jobs.RevokedKeysFile;
 import org.personalcontainers.agent.jobs.StepRunner;
 import org.personalcontainers.agent.logs.LogEndpoint;
+import org.personalcontainers.agent.prometheus.DockerMetricsEndpoint;
+import org.personalcontainers.agent.prometheus.PrometheusFiles;
+import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint;
 import org.personalcontainers.agent.server.AgentAuthorizer;
 import org.personalcontainers.agent.server.AgentAuthorizer.Permission;
 import org.personalcontainers.agent.server.AgentInfo;
@@ -236,7 +236,11 @@ final class Agent implements AutoCloseable {
   }
 
   private PrometheusFiles prometheusFiles() {
-    return new PrometheusFiles(paths.prometheus(), paths.dockerSocket(), PrometheusFiles.ManagerNodes.overTls(joinService::swarmManagers, joinService::tls), InstantSource.system());
+    return new PrometheusFiles(
+        paths.prometheus(),
+        paths.dockerSocket(),
+        PrometheusFiles.ManagerNodes.overTls(joinService::swarmManagers, joinService::tls),
+        InstantSource.system());
   }
 
   private DockerEventWatcher eventWatcher() {
@@ -385,8 +389,14 @@ final class Agent implements AutoCloseable {
   private AgentRouter metricsRoutes(AgentRouter router) {
     return router
         .route(Permission.METRICS, "GET /metrics", new AgentMetrics(recorder, jobs, poller))
-        .route(Permission.METRICS, "GET " + DockerMetricsEndpoint.PATH, new DockerMetricsEndpoint(paths.dockerMetricsSocket()))
-        .route(Permission.ROUTES, "GET " + ScrapeTargetEndpoint.PATH, new ScrapeTargetEndpoint(paths.dockerSocket(), largeResponseLock));
+        .route(
+            Permission.METRICS,
+            "GET " + DockerMetricsEndpoint.PATH,
+            new DockerMetricsEndpoint(paths.dockerMetricsSocket()))
+        .route(
+            Permission.ROUTES,
+            "GET " + ScrapeTargetEndpoint.PATH,
+            new ScrapeTargetEndpoint(paths.dockerSocket(), largeResponseLock));
   }
 
   private ServerResponse registry(ServerRequest request) {

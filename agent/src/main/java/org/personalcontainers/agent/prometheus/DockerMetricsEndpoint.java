@@ -27,7 +27,8 @@ public record DockerMetricsEndpoint(Path socket) implements RequestHandler {
       return new ServerResponse(response.status(), response.contentType(), response.body());
     } catch (IOException e) {
       return ServerResponse.error(
-          ErrorCode.UNAVAILABLE, "cannot read Docker's metrics from " + socket + ": " + e.getMessage());
+          ErrorCode.UNAVAILABLE,
+          "cannot read Docker's metrics from " + socket + ": " + e.getMessage());
     }
   }
 }

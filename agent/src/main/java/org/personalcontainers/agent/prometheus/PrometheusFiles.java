@@ -1,16 +1,16 @@
 package org.personalcontainers.agent.prometheus;
 
-import java.util.Arrays;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +36,8 @@ import org.personalcontainers.transport.identity.TlsIdentity;
  * {@link #LABEL} runs on this node. The files are readable by any user of a container that mounts
  * the directory. Its parent must be accessible only to root.
  */
-public record PrometheusFiles(Path directory, Path dockerSocket, ManagerNodes managers, InstantSource clock) {
+public record PrometheusFiles(
+    Path directory, Path dockerSocket, ManagerNodes managers, InstantSource clock) {
   static final String LOCALHOST = "127.0.0.1 localhost\n";
   static final int MANAGER_PORT = 7670;
 
@@ -56,7 +57,8 @@ public record PrometheusFiles(Path directory, Path dockerSocket, ManagerNodes ma
         for (IpAddress address : addresses.get()) {
           var server = new InetSocketAddress(InetAddress.ofLiteral(address.value()), port);
           try (var client = BoundedHttpClient.tls(server, tls, new ExpectedPeer.AnyOf(daemon))) {
-            ClientResponse response = client.call(body.length == 0 ? "GET" : "POST", path, body, TIMEOUT);
+            ClientResponse response =
+                client.call(body.length == 0 ? "GET" : "POST", path, body, TIMEOUT);
             if (response.isSuccess()) {
               return response;
             }
@@ -106,7 +108,8 @@ public record PrometheusFiles(Path directory, Path dockerSocket, ManagerNodes ma
     renewCertificate();
     String path = ScrapeTargetEndpoint.PATH + "?networks=" + String.join(",", networks.get());
     DiscoveryFiles files =
-        JsonCodec.of(DiscoveryFiles.class).read(managers.send(CertificateRole.AGENT, path, new byte[0]).body());
+        JsonCodec.of(DiscoveryFiles.class)
+            .read(managers.send(CertificateRole.AGENT, path, new byte[0]).body());
     if (!hasContent(hosts, files.hosts())) {
       // In place, because a container that mounts a file does not see its replacement.
       Files.writeString(hosts, files.hosts());
@@ -118,12 +121,15 @@ public record PrometheusFiles(Path directory, Path dockerSocket, ManagerNodes ma
   /** Returns empty if Prometheus does not run on this node. */
   private Optional<Set<String>> prometheusNetworks() {
     String path = DockerApiClient.filtered("/containers/json", "label", List.of(LABEL));
-    if (!(new DockerApiClient(dockerSocket, TIMEOUT).get(path) instanceof DockerApiResponse.Ok(JsonNode containers))
+    if (!(new DockerApiClient(dockerSocket, TIMEOUT).get(path)
+            instanceof DockerApiResponse.Ok(JsonNode containers))
         || containers.isEmpty()) {
       return Optional.empty();
     }
     Set<String> networks = new TreeSet<>();
-    containers.forEach(container -> container.at("/NetworkSettings/Networks").fieldNames().forEachRemaining(networks::add));
+    containers.forEach(
+        container ->
+            container.at("/NetworkSettings/Networks").fieldNames().forEachRemaining(networks::add));
     return Optional.of(networks);
   }
 
@@ -131,7 +137,8 @@ public record PrometheusFiles(Path directory, Path dockerSocket, ManagerNodes ma
     if (!hasFreshCertificate()) {
       TlsIdentity key = TlsIdentity.selfSigned(MetricsCertificate.NAME);
       ClientResponse response =
-          managers.send(CertificateRole.MANAGER, MetricsCertificate.PATH, key.publicKey().getEncoded());
+          managers.send(
+              CertificateRole.MANAGER, MetricsCertificate.PATH, key.publicKey().getEncoded());
       MetricsCertificate issued = JsonCodec.of(MetricsCertificate.class).read(response.body());
       replace(TlsIdentity.file(directory), issued.withKey(key).pem());
     }
@@ -156,6 +163,7 @@ public record PrometheusFiles(Path directory, Path dockerSocket, ManagerNodes ma
   }
 
   private static boolean hasContent(Path file, String content) throws IOException {
-    return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content.getBytes(StandardCharsets.UTF_8));
+    return Files.exists(file)
+        && Arrays.equals(Files.readAllBytes(file), content.getBytes(StandardCharsets.UTF_8));
   }
 }

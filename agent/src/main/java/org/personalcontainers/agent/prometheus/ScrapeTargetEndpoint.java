@@ -64,7 +64,8 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
       nodes.values().stream()
           .filter(node -> node.name().matches("[a-z0-9-]+"))
           .forEach(node -> byName.merge(node.name(), node, (a, b) -> a.isReady() ? a : b));
-      if (!(request.peer() instanceof RemotePeer.Certified peer && byName.containsKey(peer.name()))) {
+      if (!(request.peer() instanceof RemotePeer.Certified peer
+          && byName.containsKey(peer.name()))) {
         return ServerResponse.error(ErrorCode.FORBIDDEN, "the client is not a node of this swarm");
       }
       List<String> networks = List.of(request.query().getOrDefault("networks", "").split(",", -1));
@@ -84,7 +85,8 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
 
   /** Docker can report 0.0.0.0 as the status address of a manager. */
   private static SwarmHost host(JsonNode node) {
-    String managerAddress = node.at("/ManagerStatus/Addr").asText().replaceAll(":[0-9]+$|[\\[\\]]", "");
+    String managerAddress =
+        node.at("/ManagerStatus/Addr").asText().replaceAll(":[0-9]+$|[\\[\\]]", "");
     return new SwarmHost(
         NodeName.withoutDomain(node.at("/Description/Hostname").asText()),
         managerAddress.isEmpty() ? node.at("/Status/Addr").asText() : managerAddress,
@@ -94,7 +96,8 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
 
   private static String hosts(SortedMap<String, SwarmHost> nodes) {
     StringBuilder hosts = new StringBuilder(PrometheusFiles.LOCALHOST);
-    nodes.forEach((name, node) -> hosts.append(node.address()).append(' ').append(name).append('\n'));
+    nodes.forEach(
+        (name, node) -> hosts.append(node.address()).append(' ').append(name).append('\n'));
     return hosts.toString();
   }
 
@@ -106,7 +109,9 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
           groups.add(group(agent, "/metrics", "agent", name, name));
           groups.add(group(agent, DockerMetricsEndpoint.PATH, "docker", name, name));
           if (node.isManager()) {
-            groups.add(group(name + ":" + PrometheusFiles.MANAGER_PORT, "/metrics", "manager", name, name));
+            groups.add(
+                group(
+                    name + ":" + PrometheusFiles.MANAGER_PORT, "/metrics", "manager", name, name));
           }
         });
     return groups.toString();
@@ -134,12 +139,21 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
             LabeledService service = services.get(task.path("ServiceID").asText());
             SwarmHost node = nodes.get(task.path("NodeID").asText());
             if (service != null && node != null && isRunning(task)) {
-              String instance = task.has("Slot") ? service.name() + "." + task.path("Slot").asText() : node.name();
-              // Without a shared network, the name does not resolve and the target is shown as down.
+              String instance =
+                  task.has("Slot")
+                      ? service.name() + "." + task.path("Slot").asText()
+                      : node.name();
+              // Without a shared network, the name does not resolve and the target is shown as
+              // down.
               String address = address(task, networks).orElse("tasks." + service.name());
               groups.put(
                   service.name() + " " + instance,
-                  group(address + ":" + service.port(), service.path(), service.name(), instance, node.name()));
+                  group(
+                      address + ":" + service.port(),
+                      service.path(),
+                      service.name(),
+                      instance,
+                      node.name()));
             }
           });
     }
@@ -148,7 +162,8 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
 
   /** Reads a label of the service, or else of its containers. */
   private static String label(JsonNode service, String name, String fallback) {
-    String ofContainer = service.at("/Spec/TaskTemplate/ContainerSpec/Labels").path(LABEL + name).asText(fallback);
+    String ofContainer =
+        service.at("/Spec/TaskTemplate/ContainerSpec/Labels").path(LABEL + name).asText(fallback);
     return service.at("/Spec/Labels").path(LABEL + name).asText(ofContainer);
   }
 
@@ -166,10 +181,16 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
     return Optional.empty();
   }
 
-  private static ObjectNode group(String target, String path, String job, String instance, String node) {
+  private static ObjectNode group(
+      String target, String path, String job, String instance, String node) {
     ObjectNode group = JsonNodeFactory.instance.objectNode();
     group.putArray("targets").add(target);
-    group.putObject("labels").put("__metrics_path__", path).put("job", job).put("instance", instance).put("node", node);
+    group
+        .putObject("labels")
+        .put("__metrics_path__", path)
+        .put("job", job)
+        .put("instance", instance)
+        .put("node", node);
     return group;
   }
 }

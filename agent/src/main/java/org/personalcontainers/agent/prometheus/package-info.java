@@ -1,2 +1,4 @@
-/** Gives a Prometheus container its targets and its client certificate, and serves Docker's metrics. */
+/**
+ * Gives a Prometheus container its targets and its client certificate, and serves Docker's metrics.
+ */
 package org.personalcontainers.agent.prometheus;

@@ -64,11 +64,13 @@ class PrometheusFilesTest {
        {"ServiceID": "b", "NodeID": "3", "DesiredState": "running", "Status": {"State": "running"}},
        {"ServiceID": "c", "NodeID": "3", "DesiredState": "running", "Status": {"State": "running"}}]
       """;
-  private static final String PROMETHEUS = "[{\"NetworkSettings\": {\"Networks\": {\"shared\": {}}}}]";
+  private static final String PROMETHEUS =
+      "[{\"NetworkSettings\": {\"Networks\": {\"shared\": {}}}}]";
 
   private final ClusterCa ca = ClusterCa.create(new ClusterId("test"));
   private final Map<String, String> responses =
-      new ConcurrentHashMap<>(Map.of("nodes", NODES, "services", SERVICES, "tasks", TASKS, "json", PROMETHEUS));
+      new ConcurrentHashMap<>(
+          Map.of("nodes", NODES, "services", SERVICES, "tasks", TASKS, "json", PROMETHEUS));
   @TempDir private Path directory;
   private BoundedHttpServer docker;
   private Instant now = Instant.now();
@@ -77,8 +79,15 @@ class PrometheusFilesTest {
   @BeforeEach
   void startDocker() throws IOException {
     docker =
-        BoundedHttpServer.unix(socket(), PosixFilePermissions.fromString("rw-------"), ServerLimits.forDaemon(),
-            request -> ServerResponse.json(responses.getOrDefault(request.path().replaceFirst(".*/", ""), "").getBytes(StandardCharsets.UTF_8)));
+        BoundedHttpServer.unix(
+            socket(),
+            PosixFilePermissions.fromString("rw-------"),
+            ServerLimits.forDaemon(),
+            request ->
+                ServerResponse.json(
+                    responses
+                        .getOrDefault(request.path().replaceFirst(".*/", ""), "")
+                        .getBytes(StandardCharsets.UTF_8)));
   }
 
   @AfterEach
@@ -94,19 +103,24 @@ class PrometheusFilesTest {
     new PrometheusFiles(directory, socket(), this::respond, () -> now).update();
   }
 
-  private ClientResponse respond(CertificateRole daemon, String path, byte[] body) throws IOException {
+  private ClientResponse respond(CertificateRole daemon, String path, byte[] body)
+      throws IOException {
     if (daemon == CertificateRole.MANAGER) {
       try {
         MetricsCertificate issued = MetricsCertificate.issue(ca, EcKeys.publicKey(body), now);
-        return new ClientResponse(200, new TreeMap<>(), JsonCodec.of(MetricsCertificate.class).write(issued));
+        return new ClientResponse(
+            200, new TreeMap<>(), JsonCodec.of(MetricsCertificate.class).write(issued));
       } catch (GeneralSecurityException e) {
         throw new IOException(e);
       }
     }
-    RemotePeer peer = new RemotePeer.Certified(CertificateRole.AGENT, nodeName, new KeyFingerprint("ab".repeat(32)));
+    RemotePeer peer =
+        new RemotePeer.Certified(
+            CertificateRole.AGENT, nodeName, new KeyFingerprint("ab".repeat(32)));
     var query = new TreeMap<>(Map.of("networks", path.replaceFirst(".*=", "")));
     ServerResponse response =
-        new ScrapeTargetEndpoint(socket(), new ReentrantLock()).handle(new ServerRequest("GET", ScrapeTargetEndpoint.PATH, query, body, peer));
+        new ScrapeTargetEndpoint(socket(), new ReentrantLock())
+            .handle(new ServerRequest("GET", ScrapeTargetEndpoint.PATH, query, body, peer));
     if (response.status() != 200) {
       throw new IOException("status " + response.status());
     }
@@ -121,8 +135,12 @@ class PrometheusFilesTest {
     List<String> targets = new ArrayList<>();
     for (JsonNode group : new ObjectMapper().readTree(read(file))) {
       targets.add(
-          "%s %s %s%s".formatted(group.at("/labels/job").asText(), group.at("/labels/instance").asText(),
-              group.at("/targets/0").asText(), group.at("/labels/__metrics_path__").asText()));
+          "%s %s %s%s"
+              .formatted(
+                  group.at("/labels/job").asText(),
+                  group.at("/labels/instance").asText(),
+                  group.at("/targets/0").asText(),
+                  group.at("/labels/__metrics_path__").asText()));
     }
     return targets;
   }
@@ -132,8 +150,12 @@ class PrometheusFilesTest {
     update();
     assertEquals("127.0.0.1 localhost\n192.0.2.1 pi1\n192.0.2.2 pi2\n", read("hosts"));
     assertEquals(
-        List.of("agent pi1 pi1:7671/metrics", "docker pi1 pi1:7671/metrics/docker", "manager pi1 pi1:7670/metrics",
-            "agent pi2 pi2:7671/metrics", "docker pi2 pi2:7671/metrics/docker"),
+        List.of(
+            "agent pi1 pi1:7671/metrics",
+            "docker pi1 pi1:7671/metrics/docker",
+            "manager pi1 pi1:7670/metrics",
+            "agent pi2 pi2:7671/metrics",
+            "docker pi2 pi2:7671/metrics/docker"),
         targets("daemons.json"));
   }
 
@@ -141,7 +163,8 @@ class PrometheusFilesTest {
   void listsRunningTasksOfLabeledServicesOnASharedNetwork() throws IOException {
     update();
     assertEquals(
-        List.of("blog_db pi2 tasks.blog_db:80/stats", "blog_web blog_web.1 10.0.2.5:81/metrics"), targets("services.json"));
+        List.of("blog_db pi2 tasks.blog_db:80/stats", "blog_web blog_web.1 10.0.2.5:81/metrics"),
+        targets("services.json"));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.image;
 
-import java.util.Map;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.HostCommand;
@@ -47,7 +47,11 @@ record GoToolchain(Path program) {
   }
 
   /** Builds the module after replacing some of its files, which are given by relative path. */
-  void install(ImagePart.GoModule module, Map<String, String> replacements, Path scratch, RootFileSystem tree) {
+  void install(
+      ImagePart.GoModule module,
+      Map<String, String> replacements,
+      Path scratch,
+      RootFileSystem tree) {
     Path source = scratch.resolve("module");
     HostFiles.createDirectory(source);
     // Build in a copy: the module cache is read-only, and replace directives apply only to the

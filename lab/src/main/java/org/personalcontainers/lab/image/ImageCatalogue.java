@@ -14,7 +14,9 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
   }
 
   static ImageCatalogue standard() {
-    return new ImageCatalogue(Stream.of(ImageRecipes.ALL, MonitoringImages.ALL).flatMap(List::stream).toList(), ImageRecipes.UNAVAILABLE);
+    return new ImageCatalogue(
+        Stream.of(ImageRecipes.ALL, MonitoringImages.ALL).flatMap(List::stream).toList(),
+        ImageRecipes.UNAVAILABLE);
   }
 
   boolean contains(String name) {

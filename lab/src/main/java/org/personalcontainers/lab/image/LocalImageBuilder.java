@@ -1,8 +1,8 @@
 package org.personalcontainers.lab.image;
 
-import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.personalcontainers.lab.real.HostFiles;
 
 /** Builds images in a scratch directory of their own. */
@@ -33,7 +33,9 @@ record LocalImageBuilder(Path home, CpuArchitecture architecture) implements Ima
   private void install(ImagePart part, DebianFiles debian, Path scratch, RootFileSystem tree) {
     switch (part) {
       case ImagePart.GoModule module -> GoToolchain.onHost().install(module, scratch, tree);
-      case ImagePart.GoMain main -> GoToolchain.onHost().install(main.module(), Map.of(main.file(), main.source()), scratch, tree);
+      case ImagePart.GoMain main ->
+          GoToolchain.onHost()
+              .install(main.module(), Map.of(main.file(), main.source()), scratch, tree);
       case ImagePart.WritableDirectory _ -> {} // Created after the permissions are normalized.
       case ImagePart.Wheel wheel -> new WheelExtractor(architecture).install(wheel, scratch, tree);
       case ImagePart.DebianPackage programs -> debian.install(programs, tree);

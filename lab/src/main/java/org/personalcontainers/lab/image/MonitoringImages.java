@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 
 /** The images of the monitoring stack. */
 final class MonitoringImages {
-  static final List<ImageRecipe> ALL = List.of(prometheus(), alertmanager(), nodeExporter(), cadvisor());
+  static final List<ImageRecipe> ALL =
+      List.of(prometheus(), alertmanager(), nodeExporter(), cadvisor());
 
   private MonitoringImages() {}
 
@@ -14,11 +15,18 @@ final class MonitoringImages {
         ImageName.of("prom/prometheus:v2.53.3"),
         withBusybox(
             new ImagePart.WritableDirectory("/prometheus"),
-            new ImagePart.DebianPackage("prometheus", "2.53.3", List.of(
-                new FileCopy("/usr/bin/prometheus", "/bin/prometheus"),
-                new FileCopy("/usr/bin/promtool", "/bin/promtool"),
-                new FileCopy("/usr/share/prometheus/web", "/usr/share/prometheus/web")))),
-        ContainerDefaults.withEntrypoint("/bin/prometheus").ports("9090/tcp").volumes("/prometheus").user("nobody").workingDirectory("/prometheus"));
+            new ImagePart.DebianPackage(
+                "prometheus",
+                "2.53.3",
+                List.of(
+                    new FileCopy("/usr/bin/prometheus", "/bin/prometheus"),
+                    new FileCopy("/usr/bin/promtool", "/bin/promtool"),
+                    new FileCopy("/usr/share/prometheus/web", "/usr/share/prometheus/web")))),
+        ContainerDefaults.withEntrypoint("/bin/prometheus")
+            .ports("9090/tcp")
+            .volumes("/prometheus")
+            .user("nobody")
+            .workingDirectory("/prometheus"));
   }
 
   private static ImageRecipe alertmanager() {
@@ -27,19 +35,28 @@ final class MonitoringImages {
         ImageName.of("prom/alertmanager:v0.28.1"),
         withBusybox(
             new ImagePart.WritableDirectory("/alertmanager"),
-            new ImagePart.DebianPackage("prometheus-alertmanager", "0.28.1", List.of(
-                new FileCopy("/usr/bin/prometheus-alertmanager", "/bin/alertmanager"),
-                new FileCopy("/usr/bin/amtool", "/bin/amtool"),
-                new FileCopy(templates, templates)))),
-        ContainerDefaults.withEntrypoint("/bin/alertmanager").ports("9093/tcp").volumes("/alertmanager").user("nobody").workingDirectory("/alertmanager"));
+            new ImagePart.DebianPackage(
+                "prometheus-alertmanager",
+                "0.28.1",
+                List.of(
+                    new FileCopy("/usr/bin/prometheus-alertmanager", "/bin/alertmanager"),
+                    new FileCopy("/usr/bin/amtool", "/bin/amtool"),
+                    new FileCopy(templates, templates)))),
+        ContainerDefaults.withEntrypoint("/bin/alertmanager")
+            .ports("9093/tcp")
+            .volumes("/alertmanager")
+            .user("nobody")
+            .workingDirectory("/alertmanager"));
   }
 
   private static ImageRecipe nodeExporter() {
     return new ImageRecipe(
         ImageName.of("prom/node-exporter:v1.9.0"),
         withBusybox(
-            new ImagePart.DebianPackage("prometheus-node-exporter", "1.9.0", List.of(
-                new FileCopy("/usr/bin/prometheus-node-exporter", "/bin/node_exporter")))),
+            new ImagePart.DebianPackage(
+                "prometheus-node-exporter",
+                "1.9.0",
+                List.of(new FileCopy("/usr/bin/prometheus-node-exporter", "/bin/node_exporter")))),
         ContainerDefaults.withEntrypoint("/bin/node_exporter").ports("9100/tcp").user("nobody"));
   }
 
@@ -48,15 +65,25 @@ final class MonitoringImages {
         ImageName.of("ghcr.io/google/cadvisor:v0.53.0"),
         withBusybox(
             new ImagePart.GoMain(
-                new ImagePart.GoModule("github.com/google/cadvisor", "v0.53.0", "h1:pmveUw2VBlr/T2SBE9Fsp8gdLhKWyOBkECGbaas9mcI=", "-s -w",
-                    List.of(new FileCopy(".", "/usr/bin/cadvisor")), List.of()),
-                "doc.go", ImageRecipes.resource("cadvisor-main.go"))),
+                new ImagePart.GoModule(
+                    "github.com/google/cadvisor",
+                    "v0.53.0",
+                    "h1:pmveUw2VBlr/T2SBE9Fsp8gdLhKWyOBkECGbaas9mcI=",
+                    "-s -w",
+                    List.of(new FileCopy(".", "/usr/bin/cadvisor")),
+                    List.of()),
+                "doc.go",
+                ImageRecipes.resource("cadvisor-main.go"))),
         ContainerDefaults.withEntrypoint("/usr/bin/cadvisor").ports("8080/tcp"));
   }
 
   private static List<ImagePart> withBusybox(ImagePart... parts) {
     Stream<ImagePart> base =
-        Stream.of(new ImagePart.CaCertificates(), new ImagePart.Busybox(), ImageRecipes.user("nobody", 65534, 65534), ImageRecipes.group("nobody", 65534));
+        Stream.of(
+            new ImagePart.CaCertificates(),
+            new ImagePart.Busybox(),
+            ImageRecipes.user("nobody", 65534, 65534),
+            ImageRecipes.group("nobody", 65534));
     return Stream.concat(base, Stream.of(parts)).toList();
   }
 }

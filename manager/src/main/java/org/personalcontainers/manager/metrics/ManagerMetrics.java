@@ -1,9 +1,5 @@
 package org.personalcontainers.manager.metrics;
 
-import java.util.Locale;
-import java.util.TreeMap;
-import java.util.function.Function;
-import org.personalcontainers.core.status.Brick;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -18,14 +14,18 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.manager.certificates.CertificateRepository;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
@@ -240,12 +240,9 @@ public final class ManagerMetrics implements RequestHandler {
   }
 
   /** Only the leader has rows. */
-  private static List<Row<?>> leaderRows(ClusterAccess cluster, Function<PlanningInput, List<Row<?>>> rows) {
-    return cluster
-        .lastPass()
-        .map(ReconcilePass::input)
-        .map(rows)
-        .orElse(List.of());
+  private static List<Row<?>> leaderRows(
+      ClusterAccess cluster, Function<PlanningInput, List<Row<?>>> rows) {
+    return cluster.lastPass().map(ReconcilePass::input).map(rows).orElse(List.of());
   }
 
   private static List<Row<?>> pendingHealRows(PlanningInput input) {
@@ -266,12 +263,23 @@ public final class ManagerMetrics implements RequestHandler {
   private static List<Row<?>> brickRows(PlanningInput input) {
     List<Row<?>> rows = new ArrayList<>();
     for (VolumeName name : input.spec().storage().volumes().keySet()) {
-      input.volume(name).ifPresent(volume -> {
-        for (Brick.State state : Brick.State.values()) {
-          long count = volume.bricks().stream().filter(brick -> brick.state() == state).count();
-          rows.add(Row.of(Tags.of("volume", name.value(), "state", state.name().toLowerCase(Locale.ROOT)), count));
-        }
-      });
+      input
+          .volume(name)
+          .ifPresent(
+              volume -> {
+                for (Brick.State state : Brick.State.values()) {
+                  long count =
+                      volume.bricks().stream().filter(brick -> brick.state() == state).count();
+                  rows.add(
+                      Row.of(
+                          Tags.of(
+                              "volume",
+                              name.value(),
+                              "state",
+                              state.name().toLowerCase(Locale.ROOT)),
+                          count));
+                }
+              });
     }
     return rows;
   }

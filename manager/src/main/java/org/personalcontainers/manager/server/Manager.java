@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.manager.metrics.MetricsCertificateEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +28,7 @@ import org.personalcontainers.manager.join.JoinRequestEndpoints;
 import org.personalcontainers.manager.join.LocalAgentSocketClient;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.metrics.ManagerMetrics;
+import org.personalcontainers.manager.metrics.MetricsCertificateEndpoint;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
@@ -133,7 +133,11 @@ public final class Manager implements AutoCloseable {
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
     RequestHandler routes =
         new ManagerMetrics(
-            metrics, lifecycle, clock, api.authenticator()::canReadMetrics, new MetricsCertificateEndpoint(lifecycle, clock, leaderForwarder));
+            metrics,
+            lifecycle,
+            clock,
+            api.authenticator()::canReadMetrics,
+            new MetricsCertificateEndpoint(lifecycle, clock, leaderForwarder));
 
     BoundedHttpServer socket =
         openSocket(

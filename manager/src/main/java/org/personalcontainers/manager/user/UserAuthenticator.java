@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.user;
 
-import org.personalcontainers.transport.enrollment.MetricsCertificate;
 import java.net.InetAddress;
 import java.util.Base64;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.transport.enrollment.MetricsCertificate;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.RemotePeer;
@@ -85,7 +85,10 @@ public record UserAuthenticator(UserRepository users) {
     return request.peer().isNodeOrLocalUser() || canReadMetrics(request);
   }
 
-  /** Returns whether the peer is a node, is local, is the cluster's Prometheus, or has a key that is stored for a user. */
+  /**
+   * Returns whether the peer is a node, is local, is the cluster's Prometheus, or has a key that is
+   * stored for a user.
+   */
   public boolean isMember(RemotePeer peer) {
     return peer.isNodeOrLocalUser()
         || (peer instanceof RemotePeer.Certified certified && isAccepted(certified));
@@ -95,7 +98,8 @@ public record UserAuthenticator(UserRepository users) {
     return switch (peer.role()) {
       case USER -> findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.API).isPresent();
       case METRICS ->
-          peer.name().equals(MetricsCertificate.NAME) || findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.METRICS).isPresent();
+          peer.name().equals(MetricsCertificate.NAME)
+              || findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.METRICS).isPresent();
       case AGENT, MANAGER -> false;
     };
   }

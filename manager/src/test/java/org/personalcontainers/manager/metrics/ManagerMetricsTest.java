@@ -154,7 +154,8 @@ class ManagerMetricsTest {
   void exportsBricksAndTasks() throws Exception {
     String output = scrapeClusterWithStack();
     assertTrue(output.contains("_bricks{state=\"online\",volume=\"docker\"} 3.0"), output);
-    assertTrue(output.contains("_service_tasks{service=\"blog_web\",state=\"running\"} 1.0"), output);
+    assertTrue(
+        output.contains("_service_tasks{service=\"blog_web\",state=\"running\"} 1.0"), output);
   }
 
   @Test

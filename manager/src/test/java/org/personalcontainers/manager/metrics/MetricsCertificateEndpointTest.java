@@ -23,24 +23,34 @@ import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
 class MetricsCertificateEndpointTest {
-  private final FakeClusterAccess cluster = FakeClusterAccess.of(Path.of("src/test/resources/plans/nothing-to-do"));
+  private final FakeClusterAccess cluster =
+      FakeClusterAccess.of(Path.of("src/test/resources/plans/nothing-to-do"));
   private final TlsIdentity key = TlsIdentity.selfSigned("prometheus");
 
   @BeforeEach
   void storeCa() {
     DocumentContent ca = DocumentContent.of(ClusterCa.create(new ClusterId("test")).pem());
-    cluster.write(List.of(new DocumentWrite.Put(new DocumentName("authority"), DocumentWrite.ABSENT, ca)));
+    cluster.write(
+        List.of(new DocumentWrite.Put(new DocumentName("authority"), DocumentWrite.ABSENT, ca)));
   }
 
   private ServerResponse request(CertificateRole role, String name) throws InterruptedException {
     RemotePeer peer = new RemotePeer.Certified(role, name, key.fingerprint());
-    return new MetricsCertificateEndpoint(cluster, InstantSource.system(), _ -> ServerResponse.text(403, "next handler"))
-        .handle(new ServerRequest("POST", MetricsCertificate.PATH, new TreeMap<>(), key.publicKey().getEncoded(), peer));
+    return new MetricsCertificateEndpoint(
+            cluster, InstantSource.system(), _ -> ServerResponse.text(403, "next handler"))
+        .handle(
+            new ServerRequest(
+                "POST",
+                MetricsCertificate.PATH,
+                new TreeMap<>(),
+                key.publicKey().getEncoded(),
+                peer));
   }
 
   @Test
   void issuesMetricsCertificateToAgent() throws InterruptedException {
-    MetricsCertificate issued = JsonCodec.of(MetricsCertificate.class).read(request(CertificateRole.AGENT, "pi1").body());
+    MetricsCertificate issued =
+        JsonCodec.of(MetricsCertificate.class).read(request(CertificateRole.AGENT, "pi1").body());
     assertEquals(CertificateRole.METRICS, issued.withKey(key).member().orElseThrow().role());
   }
 

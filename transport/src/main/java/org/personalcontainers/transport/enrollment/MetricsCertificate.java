@@ -22,11 +22,13 @@ public record MetricsCertificate(String certificate, String ca) {
 
   public static MetricsCertificate issue(ClusterCa ca, PublicKey key, Instant now) {
     return new MetricsCertificate(
-        CertificatePemCodec.encode(ca.issue(key, CertificateRole.METRICS, NAME, now.plus(LIFETIME))),
+        CertificatePemCodec.encode(
+            ca.issue(key, CertificateRole.METRICS, NAME, now.plus(LIFETIME))),
         CertificatePemCodec.encode(ca.certificate()));
   }
 
   public TlsIdentity withKey(TlsIdentity key) {
-    return key.withCertificate(CertificatePemCodec.decode(certificate), CertificatePemCodec.decode(ca));
+    return key.withCertificate(
+        CertificatePemCodec.decode(certificate), CertificatePemCodec.decode(ca));
   }
 }
