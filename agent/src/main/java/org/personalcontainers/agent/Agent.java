@@ -23,6 +23,7 @@ import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
 import org.personalcontainers.agent.docker.DockerVolumeEndpoint;
 import org.personalcontainers.agent.docker.DockerVolumeReader;
+import org.personalcontainers.agent.docker.IngressContainer;
 import org.personalcontainers.agent.exec.ExecEndpoint;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
@@ -50,6 +51,7 @@ import org.personalcontainers.agent.server.AgentInfo;
 import org.personalcontainers.agent.server.AgentMetrics;
 import org.personalcontainers.agent.server.AgentRouter;
 import org.personalcontainers.agent.server.FenceCheckFilter;
+import org.personalcontainers.agent.server.IngressProbeEndpoint;
 import org.personalcontainers.agent.server.JoinTokenEndpoint;
 import org.personalcontainers.agent.server.ObservationEndpoint;
 import org.personalcontainers.agent.server.StackTaskEndpoint;
@@ -67,6 +69,7 @@ import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
@@ -337,6 +340,8 @@ final class Agent implements AutoCloseable {
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {
     ManagerMembershipProxy membership = new ManagerMembershipProxy(manager, paths.managerSocket());
     ExecEndpoint exec = new ExecEndpoint(paths.dockerSocket());
+    RequestHandler ingressProbe =
+        new IngressProbeEndpoint(new IngressContainer(paths.dockerSocket()));
     return metricsRoutes(new AgentRouter(authorizer))
         .route(Permission.EXECUTE, "POST /v1/exec", exec::start)
         .route(Permission.EXECUTE, "POST /v1/exec/input", exec::input)
@@ -371,6 +376,7 @@ final class Agent implements AutoCloseable {
             RoutingSnapshotEndpoint.forDaemon(paths.dockerSocket(), largeResponseLock))
         .route(Permission.EXECUTE, "POST /v1/steps", new StepEndpoint(jobs, clock, STEP_TIMEOUT))
         .route(Permission.EXECUTE, "POST /v1/uploads", uploads)
+        .route(Permission.EXECUTE, "GET " + ProbeResponse.PATH, ingressProbe)
         .route(Permission.EXECUTE, "GET /v1/join-token", new JoinTokenEndpoint(docker))
         .route(Permission.EXECUTE, "POST " + RegistryRequest.PATH, this::registry)
         .route(Permission.OBSERVE, "GET /v1/join-requests", joinService::handleOperatorRequest)

@@ -112,7 +112,8 @@ final class AppTest extends ShopStackFixture {
   @ParameterizedTest
   @CsvSource({
     "shop, either --domain or --internal is required",
-    "shop --internal --domain a.example.org, conflicting options",
+    "shop --internal --public --domain a.example.org, conflicting options",
+    "shop --internal --domain a.example.org, the cluster has no internal entry point",
     "shop --domain a, invalid domain name",
     "shop --domain a.example.org --port x, expected a number",
     "shop --domain a.example.org --port 70000, invalid port",
@@ -124,7 +125,7 @@ final class AppTest extends ShopStackFixture {
     "shop --internal --env A, expected NAME=VALUE",
     "shop --internal --volume ./data:/data, expected NAME:TARGET or PATH:TARGET",
     "shop --internal --name ../x, stack name",
-    "shop --internal --auth me, conflicting options",
+    "shop --internal --port 81, --port requires a domain",
     "shop --domain a.example.org --auth me --open, conflicting options",
     "shop --domain a.example.org --auth me:swordfish, not allowed on the command line",
     "shop --domain a.example.org --auth me:$2y$10$short, not allowed on the command line",

@@ -41,6 +41,7 @@ final class AppArguments {
   /** The options that have no effect on an app without a domain. */
   private static final List<String> WEB_OPTIONS =
       List.of(
+          AppOptions.PUBLIC,
           AppOptions.PORT,
           AppOptions.ROUTE,
           AppOptions.HEALTH,
@@ -57,7 +58,7 @@ final class AppArguments {
   AppArguments(ParseResult args) {
     this.args = args;
     this.variables = readVariables();
-    checkNotBoth(AppOptions.INTERNAL, AppOptions.DOMAIN);
+    checkNotBoth(AppOptions.INTERNAL, AppOptions.PUBLIC);
     checkNotBoth(AppOptions.HSTS, AppOptions.NO_HSTS);
   }
 
@@ -154,9 +155,7 @@ final class AppArguments {
   }
 
   private Optional<AppSpec.Web> web(AppSpec app, List<BasicAuthLogin> logins) {
-    if (isSet(AppOptions.INTERNAL)) {
-      return Optional.empty();
-    }
+
     Optional<AppSpec.Web> web = app.web();
     List<DomainName> domains =
         merge(
@@ -179,20 +178,24 @@ final class AppArguments {
                 AppOptions.AUTH_RM,
                 logins,
                 BasicAuthLogin::user),
-            hsts(web.map(AppSpec.Web::hsts).orElse(AppSpec.Web.Hsts.ENABLED))));
+            hsts(web.map(AppSpec.Web::hsts).orElse(AppSpec.Web.Hsts.ENABLED)),
+            isSet(AppOptions.INTERNAL)
+                    || (app.isOnInternalEntryPoint() && !isSet(AppOptions.PUBLIC))
+                ? AppSpec.Web.EntryPoint.INTERNAL
+                : AppSpec.Web.EntryPoint.PUBLIC));
   }
 
   private void checkNeedsNoDomain(AppSpec app) {
-    if (app.web().isPresent()) {
+    if (app.web().isPresent() && !isSet(AppOptions.INTERNAL)) {
       throw CliException.invalidInput(
           "cannot remove the last domain of app "
               + app.name()
-              + "\nAdd another one with --domain NAME, or use --internal to remove all domains.");
+              + "\nAdd another one with --domain NAME, or add --internal if only other services connect to the app.");
     }
     Optional<String> option = WEB_OPTIONS.stream().filter(this::isSet).findFirst();
     if (option.isPresent()) {
       throw CliException.invalidInput(
-          "%s requires a domain, but app %s is internal\nAdd a domain with --domain NAME."
+          "%s requires a domain, but app %s has none\nAdd a domain with --domain NAME."
               .formatted(option.get(), app.name()));
     }
   }

@@ -53,6 +53,7 @@ final class AppDeployCommand implements CliCommand {
                 "pcctl app deploy nginx --domain blog.example.org",
                 "pcctl app deploy grafana/grafana --port 3000 --domain stats.example.org",
                 "pcctl app deploy redis --internal --volume data:/data",
+                "pcctl app deploy nginx --internal --domain wiki.example.org",
                 "pcctl app deploy nginx --domain shop.example.org --name shop",
                 "pcctl app deploy nginx --domain blog.example.org -e TZ=UTC --memory 128M",
                 "pcctl app deploy nginx --domain blog.example.org --auth me",
@@ -89,6 +90,7 @@ final class AppDeployCommand implements CliCommand {
     return arguments.deploy(app, resetWarning, console);
   }
 
+  /** Omitting {@code --internal} never makes an app public, not even with {@code --yes}. */
   private static void checkExposure(DeployedApp deployed, ParseResult args) {
     if (!CliOptions.isSet(args, AppOptions.DOMAIN)
         && !CliOptions.isSet(args, AppOptions.INTERNAL)) {
@@ -97,12 +99,23 @@ final class AppDeployCommand implements CliCommand {
               + "Use --domain NAME, or --internal if only other services connect to the app."
               + deployed.updateHint());
     }
+    if (deployed.app().filter(AppSpec::isOnInternalEntryPoint).isPresent()
+        && !CliOptions.isSet(args, AppOptions.INTERNAL)
+        && !CliOptions.isSet(args, AppOptions.PUBLIC)) {
+      throw CliException.invalidInput(
+          "app "
+              + deployed.name()
+              + " is currently internal, but --internal is missing\n"
+              + "Use --internal to keep it private, or --public to make it public."
+              + deployed.updateHint());
+    }
   }
 
   /** Omitting {@code --auth} never removes authentication, not even with {@code --yes}. */
   private static void checkAuthenticationKept(DeployedApp deployed, ParseResult args) {
     if (!deployed.logins().isEmpty()
-        && Stream.of(AppOptions.AUTH, AppOptions.OPEN, AppOptions.INTERNAL)
+        && CliOptions.isSet(args, AppOptions.DOMAIN)
+        && Stream.of(AppOptions.AUTH, AppOptions.OPEN)
             .noneMatch(option -> CliOptions.isSet(args, option))) {
       throw CliException.invalidInput(
           "app "

@@ -12,6 +12,7 @@ final class AppOptions {
   static final String NAME = "--name";
   static final String DOMAIN = "--domain";
   static final String INTERNAL = "--internal";
+  static final String PUBLIC = "--public";
   static final String PORT = "--port";
   static final String ROUTE = "--route";
   static final String HEALTH = "--health";
@@ -62,7 +63,11 @@ final class AppOptions {
     return spec.addOption(
             CliOptions.repeatable(
                 "NAME", "Domain to serve the app on over HTTPS (repeatable)", DOMAIN))
-        .addOption(CliOptions.flag("Make the app reachable only by other services", INTERNAL))
+        .addOption(
+            CliOptions.flag(
+                "Serve the domains only on the internal entry point; without a domain, only other services can reach the app",
+                INTERNAL))
+        .addOption(CliOptions.flag("Move an internal app to the public entry point", PUBLIC))
         .addOption(CliOptions.value("PORT", "Port that the container listens on", PORT))
         .addOption(CliOptions.value("PATH", "Route only this path prefix, such as /api", ROUTE))
         .addOption(

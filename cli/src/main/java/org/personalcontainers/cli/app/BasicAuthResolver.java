@@ -45,12 +45,12 @@ final class BasicAuthResolver {
   }
 
   private void validate(List<String> values, boolean open) {
-    if (!values.isEmpty() && (open || CliOptions.isSet(args, AppOptions.INTERNAL))) {
+    if (!values.isEmpty() && open) {
       throw CliException.invalidInput(
           "conflicting options: "
               + AppOptions.AUTH
               + " and "
-              + (open ? AppOptions.OPEN : AppOptions.INTERNAL)
+              + AppOptions.OPEN
               + " cannot be used together");
     }
   }

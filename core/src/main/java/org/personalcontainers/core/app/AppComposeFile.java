@@ -134,7 +134,7 @@ public final class AppComposeFile {
     labels.put("traefik.enable", "true");
     labels.put("traefik.swarm.network", NETWORK);
     labels.put(router + ".rule", rule(web));
-    labels.put(router + ".entrypoints", "websecure");
+    labels.put(router + ".entrypoints", web.entryPoint().label());
     labels.put(router + ".tls", "true");
     labels.put(loadBalancer + ".server.port", String.valueOf(web.port()));
     web.health().ifPresent(path -> labels.put(loadBalancer + ".healthcheck.path", path.value()));

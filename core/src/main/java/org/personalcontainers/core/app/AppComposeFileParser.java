@@ -17,6 +17,7 @@ import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
@@ -64,7 +65,10 @@ record AppComposeFileParser(StackName name, YamlNode document) {
             .orElse(List.of()),
         label(middleware + "-hsts.headers.stsseconds").isPresent()
             ? Web.Hsts.ENABLED
-            : Web.Hsts.DISABLED);
+            : Web.Hsts.DISABLED,
+        label("routers." + name + ".entrypoints").equals(Optional.of(InternalIngress.ENTRY_POINT))
+            ? Web.EntryPoint.INTERNAL
+            : Web.EntryPoint.PUBLIC);
   }
 
   private AppSpec.Environment environment() {

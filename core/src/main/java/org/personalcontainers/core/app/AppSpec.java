@@ -19,6 +19,7 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -47,7 +48,7 @@ public record AppSpec(
     }
   }
 
-  /** Returns an internal app with the default settings. */
+  /** Returns an app with the default settings and no domain. */
   public static AppSpec of(StackName name, String image) {
     return new AppSpec(
         name,
@@ -73,6 +74,11 @@ public record AppSpec(
         mounts,
         limits,
         autoUpdate);
+  }
+
+  /** Returns whether the app is served on the internal entry point. */
+  public boolean isOnInternalEntryPoint() {
+    return web.filter(found -> found.entryPoint() == Web.EntryPoint.INTERNAL).isPresent();
   }
 
   /** Returns the basic auth users. An empty list means that no login is required. */
@@ -167,8 +173,20 @@ public record AppSpec(
       Optional<UrlPath> route,
       Optional<UrlPath> health,
       List<BasicAuthLogin> logins,
-      Hsts hsts) {
+      Hsts hsts,
+      EntryPoint entryPoint) {
     private static final int MAX_PORT = 65_535;
+
+    /** Where the ingress serves the app. */
+    public enum EntryPoint {
+      PUBLIC,
+      INTERNAL;
+
+      /** Returns the name in Traefik labels. */
+      String label() {
+        return this == PUBLIC ? "websecure" : InternalIngress.ENTRY_POINT;
+      }
+    }
 
     /** Whether to use HTTP Strict Transport Security. */
     public enum Hsts {

@@ -54,6 +54,18 @@ public record IngressSpec(
     return internal.filter(_ -> isIngressNode(node));
   }
 
+  /** Returns whether names that are only on the internal entry point use the HTTP challenge. */
+  public boolean usesHttpForInternalNames() {
+    return internal.filter(found -> found.challenge() == Challenge.HTTP).isPresent();
+  }
+
+  /**
+   * Returns whether a challenge is configured for a name that is only on the internal entry point.
+   */
+  public boolean canCertifyInternal(DomainName name) {
+    return usesHttpForInternalNames() || dns.flatMap(found -> found.zoneOf(name)).isPresent();
+  }
+
   /** Returns the port of internal URLs. */
   public int internalPort() {
     return internal.map(InternalIngress::port).orElse(InternalIngress.CONTAINER_PORT);

@@ -60,7 +60,8 @@ class AppComposeFileTest {
         Optional.empty(),
         Optional.empty(),
         List.of(),
-        Hsts.ENABLED);
+        Hsts.ENABLED,
+        Web.EntryPoint.PUBLIC);
   }
 
   private static ComposeFile parse(AppSpec app, VariableValues secrets) {
@@ -124,7 +125,8 @@ class AppComposeFileTest {
             Optional.of(new UrlPath("/api")),
             Optional.of(new UrlPath("/healthz")),
             LOGINS,
-            Hsts.DISABLED);
+            Hsts.DISABLED,
+            Web.EntryPoint.PUBLIC);
     AppSpec.Mount mount = new AppSpec.Mount("/opt/docker/config/a", new HostPath("/etc/a"));
     AppSpec.Limits limits = new AppSpec.Limits(Optional.of("256M"), Optional.of("0.5"));
     AppSpec app =
@@ -198,10 +200,24 @@ class AppComposeFileTest {
         InvalidValueException.class,
         () ->
             new Web(
-                List.of(DOMAIN), 0, Optional.empty(), Optional.empty(), List.of(), Hsts.DISABLED));
+                List.of(DOMAIN),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Hsts.DISABLED,
+                Web.EntryPoint.PUBLIC));
     assertThrows(
         InvalidValueException.class,
-        () -> new Web(List.of(), 80, Optional.empty(), Optional.empty(), List.of(), Hsts.DISABLED));
+        () ->
+            new Web(
+                List.of(),
+                80,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Hsts.DISABLED,
+                Web.EntryPoint.PUBLIC));
     assertThrows(
         InvalidValueException.class,
         () ->
@@ -211,7 +227,8 @@ class AppComposeFileTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(LOGINS.getFirst(), new BasicAuthLogin("me", MD5)),
-                Hsts.DISABLED));
+                Hsts.DISABLED,
+                Web.EntryPoint.PUBLIC));
     assertThrows(
         InvalidValueException.class,
         () ->

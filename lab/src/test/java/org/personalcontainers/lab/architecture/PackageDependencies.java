@@ -163,6 +163,7 @@ record PackageDependencies(String root) {
                   "manager.planner",
                   "manager.preview",
                   "manager.reconciler",
+                  "manager.stack",
                   "manager.store")),
           Map.entry("manager.usage", Set.of()),
           Map.entry(

@@ -17,8 +17,11 @@ import org.personalcontainers.core.cert.TlsCertificate;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.IngressSpec;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BrickContent;
@@ -26,6 +29,7 @@ import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MountStatus;
 
@@ -109,6 +113,19 @@ abstract class HostContract extends PortContract {
     nodes().powerOff(node);
     nodes().boot(node);
     assertEquals(expected, awaitKnown(node.host()::status));
+  }
+
+  @Test
+  void reportsInternalIngressUntilItIsRemoved() {
+    NodePorts node = nodes().fresh(1).getFirst();
+    InternalIngress config =
+        new InternalIngress(Subnet.parse("10.12.34.56/32"), 8443, IngressSpec.Challenge.DNS);
+    assertDone(() -> node.host().configureInternalIngress(Optional.of(config)));
+    assertEquals(
+        Optional.of(InternalIngressStatus.idle(config)),
+        awaitKnown(node.host()::status).internalIngress());
+    assertDone(() -> node.host().configureInternalIngress(Optional.empty()));
+    assertEquals(Optional.empty(), awaitKnown(node.host()::status).internalIngress());
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.agents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import org.personalcontainers.core.api.AgentUploadRequest;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackTasks;
@@ -10,6 +11,7 @@ import org.personalcontainers.core.api.UploadResult;
 import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.DockerVolumes;
@@ -51,6 +53,20 @@ public record AgentStackClient(AgentConnector connector) {
 
   public List<String> resourceNames(NodeSpec node, ExternalResource.Kind kind) throws IOException {
     return get(node, RequestTarget.of("/v1/resources").with("kind", kind.noun()), NAMES).names();
+  }
+
+  /** Returns the status of a request to the node's internal entry point, or empty if it fails. */
+  public OptionalInt probeInternalIngress(NodeSpec node, String host, String path) {
+    RequestTarget target =
+        RequestTarget.of(ProbeResponse.PATH).with("host", host).with("path", path);
+    try {
+      return get(node, target, JsonCodec.of(ProbeResponse.class))
+          .status()
+          .map(OptionalInt::of)
+          .orElseGet(OptionalInt::empty);
+    } catch (IOException e) {
+      return OptionalInt.empty();
+    }
   }
 
   private <T> T get(NodeSpec node, RequestTarget target, JsonCodec<T> codec) throws IOException {

@@ -26,6 +26,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.certificates.ChallengeSelector.Selection;
 import org.personalcontainers.manager.events.EventSink;
+import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -185,7 +186,10 @@ final class CertificatePass {
 
   private Selection selectChallenge(CertificateDomain name) {
     return new ChallengeSelector(ingress(), new StoredDnsCredentials(writer.store().all()))
-        .select(name);
+        .select(
+            name,
+            RequiredCertificates.internalOnly(input, new StackRepository(writer.store().all()))
+                .contains(name));
   }
 
   private void place(CertificatePlanner.Action.PlaceOrder action, Challenge challenge)

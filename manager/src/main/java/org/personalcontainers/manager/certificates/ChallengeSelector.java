@@ -20,8 +20,10 @@ record ChallengeSelector(IngressSpec ingress, StoredDnsCredentials credentials) 
     record Blocked(String problem) implements Selection {}
   }
 
-  Selection select(CertificateDomain name) {
-    if (ingress.challenge() == Challenge.HTTP && !name.isWildcard()) {
+  Selection select(CertificateDomain name, boolean isInternal) {
+    boolean usesHttp =
+        isInternal ? ingress.usesHttpForInternalNames() : ingress.challenge() == Challenge.HTTP;
+    if (usesHttp && !name.isWildcard()) {
       return new Selection.Http01();
     }
     return ingress

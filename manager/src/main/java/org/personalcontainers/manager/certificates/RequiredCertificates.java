@@ -5,13 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
-import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.manager.stack.FallbackRevisions;
@@ -42,6 +43,9 @@ public final class RequiredCertificates {
       return new TreeSet<>();
     }
     SortedSet<CertificateDomain> names = running(input, stackRepository);
+    internalOnly(input, stackRepository).stream()
+        .filter(name -> !ingress.canCertifyInternal(name.domain()))
+        .forEach(names::remove);
     names.addAll(wildcardNames(ingress));
     return names;
   }
@@ -49,8 +53,17 @@ public final class RequiredCertificates {
   /** Returns the host names of running stacks, whether or not certificates are enabled. */
   public static SortedSet<CertificateDomain> running(
       PlanningInput input, StackRepository stackRepository) {
-    SortedSet<CertificateDomain> names = new TreeSet<>();
-    stacks(input, stackRepository).forEach(stack -> names.addAll(names(stack)));
+    return names(stacks(input, stackRepository), TraefikHostNames::of);
+  }
+
+  /** Returns the host names that no running stack serves on a public entry point. */
+  static SortedSet<CertificateDomain> internalOnly(
+      PlanningInput input, StackRepository stackRepository) {
+    List<RenderedStack> stacks = stacks(input, stackRepository);
+    SortedSet<CertificateDomain> names = names(stacks, TraefikHostNames::internalNames);
+    if (!names.isEmpty()) {
+      names.removeAll(names(stacks, TraefikHostNames::publicNames));
+    }
     return names;
   }
 
@@ -82,12 +95,12 @@ public final class RequiredCertificates {
     return running;
   }
 
-  private static SortedSet<CertificateDomain> names(RenderedStack stack) {
-    return switch (ComposeYaml.parse("stack", stack.compose(), VariableValues.NONE)) {
-      case ComposeParseResult.Parsed(var file, var _) -> TraefikHostNames.of(file);
-      // A file rendered by an older version may no longer parse. The stack keeps running but gets
-      // no new certificate.
-      case ComposeParseResult.Invalid _ -> new TreeSet<>();
-    };
+  /** A file rendered by an older version may no longer parse. Its names get no new certificate. */
+  private static SortedSet<CertificateDomain> names(
+      List<RenderedStack> stacks, Function<ComposeFile, SortedSet<CertificateDomain>> select) {
+    return stacks.stream()
+        .flatMap(stack -> RenderedServices.parse(stack.compose()).stream())
+        .flatMap(services -> select.apply(services.file()).stream())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -8,6 +8,7 @@ import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.agents.AgentConnector;
+import org.personalcontainers.manager.agents.AgentStackClient;
 import org.personalcontainers.manager.certificates.AcmeGateway;
 import org.personalcontainers.manager.certificates.CertificateController;
 import org.personalcontainers.manager.cluster.ApiContext;
@@ -104,11 +105,8 @@ final class ClusterRuntime implements AutoCloseable {
         (node, message) ->
             observers.eventLog().record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
     this.cluster = new RaftClusterAccess(store, reconciler::request, observers.recorder(), peers);
-    this.registries =
-        new RegistryLoops(
-            new ApiContext(cluster, InstantSource.system(), observers.eventLog()),
-            RegistryGateway.over(connector),
-            observers.log());
+    ApiContext context = new ApiContext(cluster, InstantSource.system(), observers.eventLog());
+    this.registries = new RegistryLoops(context, RegistryGateway.over(connector), observers.log());
     this.membership =
         RaftMembershipController.start(
             store,
@@ -131,7 +129,7 @@ final class ClusterRuntime implements AutoCloseable {
             observers.log());
     this.healthGate =
         HealthGateController.start(
-            new ApiContext(cluster, InstantSource.system(), observers.eventLog()), observers.log());
+            context, new AgentStackClient(connector)::probeInternalIngress, observers.log());
   }
 
   /** Returns the name of the Raft group. */

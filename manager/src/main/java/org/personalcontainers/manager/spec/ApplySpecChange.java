@@ -18,6 +18,8 @@ import org.personalcontainers.manager.history.SpecHistory;
 import org.personalcontainers.manager.join.AdmissionRevocation;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.stack.InternalIngressCheck;
+import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.store.DocumentWrite;
 
 /**
@@ -73,6 +75,10 @@ record ApplySpecChange(
                   problem.problem() + "; nothing was changed", problem.remedy());
             });
     checkSettings(state);
+    if (!spec.ingress().internal().equals(state.spec().ingress().internal())) {
+      new InternalIngressCheck(spec.ingress())
+          .checkPorts(StackRepository.of(context), state.stacks());
+    }
     return nextState(state);
   }
 

@@ -90,7 +90,9 @@ public record SpecStackDeployer(
     SortedSet<StackName> names = SpecStackSettings.stacks(state.spec(), state.stacks());
     names.removeIf(name -> before.isPresent() && !hasChangedSpec(name, before.get(), state));
     if (before.filter(old -> !old.ingress().equals(state.spec().ingress())).isPresent()) {
-      names.addAll(repository.withOutdatedVariables(state.spec(), state.stacks()));
+      repository.running(state.stacks()).entrySet().stream()
+          .filter(stack -> stack.getValue().hasOutdatedVariables(state.spec(), stack.getKey()))
+          .forEach(stack -> names.add(stack.getKey()));
     }
     for (StackName name : names) {
       prepare(name, state)

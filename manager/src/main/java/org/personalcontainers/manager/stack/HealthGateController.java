@@ -17,13 +17,13 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.transport.http.HttpProbe;
 
 /**
  * Watches every deployment that has not passed its {@link HealthGate} while this manager is the
@@ -42,6 +42,7 @@ public final class HealthGateController implements AutoCloseable {
   private final ApiContext context;
   private final Timing timing;
   private final Prober prober;
+  private final Prober internalProber;
   private final Executor executor;
   private final Map<Deployment, DeploymentMonitor> monitors = new HashMap<>();
   private Optional<Thread> thread = Optional.empty();
@@ -77,7 +78,7 @@ public final class HealthGateController implements AutoCloseable {
   /** Sends a request to an ingress node, like {@link HttpProbe#probe}. */
   @FunctionalInterface
   public interface Prober {
-    OptionalInt status(IpAddress node, String host, String path);
+    OptionalInt status(NodeSpec node, String host, String path);
   }
 
   private record Deployment(long term, StackName stack, DesiredStack.Running desired) {}
@@ -85,22 +86,28 @@ public final class HealthGateController implements AutoCloseable {
   /**
    * Creates a stopped controller.
    *
+   * @param internalProber sends requests to the internal entry point
    * @param executor runs the requests, which can block for seconds
    */
-  public HealthGateController(ApiContext context, Timing timing, Prober prober, Executor executor) {
+  public HealthGateController(
+      ApiContext context, Timing timing, Prober prober, Prober internalProber, Executor executor) {
     this.context = context;
     this.timing = timing;
     this.prober = prober;
+    this.internalProber = internalProber;
     this.executor = executor;
   }
 
   /** Starts a controller on its own thread. */
-  public static HealthGateController start(ApiContext context, Consumer<String> log) {
+  public static HealthGateController start(
+      ApiContext context, Prober internal, Consumer<String> log) {
     Prober https =
         (node, host, path) ->
-            new HttpProbe(new InetSocketAddress(node.value(), HTTPS_PORT), host, path).probe();
+            new HttpProbe(new InetSocketAddress(node.address().value(), HTTPS_PORT), host, path)
+                .probe();
     HealthGateController controller =
-        new HealthGateController(context, Timing.DEFAULT, https, Thread::startVirtualThread);
+        new HealthGateController(
+            context, Timing.DEFAULT, https, internal, Thread::startVirtualThread);
     controller.thread =
         Optional.of(Thread.ofVirtual().name("health-gate").start(() -> controller.run(log)));
     return controller;
@@ -201,10 +208,13 @@ public final class HealthGateController implements AutoCloseable {
         gate,
         HealthCriteria.of(StackRepository.of(context), deployment.stack(), deployment.desired()),
         hasIngress,
-        check -> CompletableFuture.supplyAsync(() -> check.run(prober, ingressNodes()), executor));
+        check ->
+            CompletableFuture.supplyAsync(
+                () -> check.run(check.internal() ? internalProber : prober, ingressNodes()),
+                executor));
   }
 
-  private List<IpAddress> ingressNodes() {
+  private List<NodeSpec> ingressNodes() {
     return context.cluster().lastPass().stream()
         .map(ReconcilePass::input)
         .flatMap(
@@ -212,7 +222,6 @@ public final class HealthGateController implements AutoCloseable {
                 input.spec().nodes().values().stream()
                     .filter(node -> input.spec().ingress().isIngressNode(node.name()))
                     .filter(node -> input.status(node.name()).isPresent()))
-        .map(NodeSpec::address)
         .toList();
   }
 

@@ -11,7 +11,8 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.transport.http.HttpProbe;
 
 /**
  * A request through the ingress that shows whether a service is healthy.
@@ -19,8 +20,10 @@ import org.personalcontainers.core.spec.IpAddress;
  * @param healthPath empty for an app without one; its root path is then requested only to warn
  *     about a wrong port
  * @param port the container port that the ingress forwards to
+ * @param internal whether the host name is on the internal entry point
  */
-record IngressCheck(ServiceName service, String host, Optional<String> healthPath, String port) {
+record IngressCheck(
+    ServiceName service, String host, Optional<String> healthPath, String port, boolean internal) {
   /** Returned by an ingress that has no route yet, or by another web server. */
   private static final int NOT_FOUND = 404;
 
@@ -59,7 +62,14 @@ record IngressCheck(ServiceName service, String host, Optional<String> healthPat
     return TraefikHostNames.of(labels).stream()
         .filter(name -> !name.isWildcard())
         .findFirst()
-        .map(name -> new IngressCheck(service, name.value(), path, port));
+        .map(
+            name ->
+                new IngressCheck(
+                    service,
+                    name.value(),
+                    path,
+                    port,
+                    TraefikHostNames.internalNames(labels).contains(name)));
   }
 
   private static List<String> values(SortedMap<String, String> labels, String suffix) {
@@ -70,12 +80,12 @@ record IngressCheck(ServiceName service, String host, Optional<String> healthPat
   }
 
   /** Blocks. One healthy response is enough, because a single ingress node can be at fault. */
-  Result run(HealthGateController.Prober prober, List<IpAddress> nodes) {
+  Result run(HealthGateController.Prober prober, List<NodeSpec> nodes) {
     Result result =
         healthPath.isEmpty()
             ? Result.HEALTHY
             : result(Health.UNKNOWN, "was not checked: no ingress node serves it");
-    for (IpAddress node : nodes) {
+    for (NodeSpec node : nodes) {
       OptionalInt status = prober.status(node, host, healthPath.orElse("/"));
       if (status.isPresent() && status.getAsInt() != NOT_FOUND) {
         if (!isFailure(status.getAsInt())) {

@@ -19,7 +19,6 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -163,17 +162,16 @@ public record StackRepository(
     return find(stack, content).or(() -> newestFirst(stack).findFirst());
   }
 
-  /** Returns the running stacks that were deployed with other values from the ingress section. */
-  public List<StackName> withOutdatedVariables(
-      ClusterSpec spec, SortedMap<StackName, DesiredStack> desired) {
-    return desired.keySet().stream()
-        .filter(
-            name ->
-                desired.get(name) instanceof DesiredStack.Running run
-                    && current(name, run.content())
-                        .filter(revision -> revision.hasOutdatedVariables(spec, name))
-                        .isPresent())
-        .toList();
+  /** Returns the current revision of each stack that should be running. */
+  public SortedMap<StackName, StackRevision> running(SortedMap<StackName, DesiredStack> desired) {
+    SortedMap<StackName, StackRevision> running = new TreeMap<>();
+    desired.forEach(
+        (name, stack) -> {
+          if (stack instanceof DesiredStack.Running run) {
+            current(name, run.content()).ifPresent(revision -> running.put(name, revision));
+          }
+        });
+    return running;
   }
 
   private boolean hasContent(StackName stack, StackRevision revision, ContentHash content) {

@@ -57,6 +57,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         new ExternalResourceCheck(context, resources).validate(request.file(), parsed.externals()));
     warnings.addAll(missingEmailWarnings(parsed.hostNames()));
     warnings.addAll(missingIngressWarnings(parsed.hostNames()));
+    warnings.addAll(
+        new InternalIngressCheck(context.state().spec().ingress())
+            .validate(name, parsed.revision()));
     warnings.addAll(networkWarnings(parsed.revision()));
     // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =

@@ -14,6 +14,7 @@ import org.personalcontainers.manager.certificates.CertificateWarnings;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.stack.StackRepository;
 
 /**
  * Builds the cluster status from the latest observations.
@@ -33,6 +34,8 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
     waiting.addAll(UnadmittedNodeWarnings.all(snapshot.input(), cluster.documents()));
     waiting.addAll(HealWarnings.of(snapshot.plan()));
     waiting.addAll(CertificateWarnings.all(snapshot.input(), cluster.documents()));
+    waiting.addAll(
+        InternalIngressWarnings.all(snapshot.input(), new StackRepository(cluster.documents())));
     ClusterStatus unhashed =
         new ClusterStatus(
             "",

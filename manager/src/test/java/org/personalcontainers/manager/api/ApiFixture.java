@@ -61,6 +61,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private volatile DockerVolumeSource volumes = (_, _) -> new DockerVolumes(List.of());
   private volatile ExternalResourceCheck.Source resources = (_, _) -> List.of();
   private volatile HealthGateController.Prober ingress = (_, _, _) -> OptionalInt.of(200);
+  private volatile HealthGateController.Prober internalIngress = ingress;
   private volatile StackLogSource logs =
       (node, target) -> {
         throw new IOException("no log source configured");
@@ -95,12 +96,17 @@ public final class ApiFixture implements Admissions, JoinKeyService {
         new ApiContext(cluster, () -> now, eventLog),
         timing,
         (node, host, path) -> ingress.status(node, host, path),
+        (node, host, path) -> internalIngress.status(node, host, path),
         Runnable::run);
   }
 
   /** By default, the ingress returns 200. */
   public void setIngress(HealthGateController.Prober prober) {
     ingress = prober;
+  }
+
+  public void setInternalIngress(HealthGateController.Prober prober) {
+    internalIngress = prober;
   }
 
   /** Loads a golden plan folder. The path also works from sibling modules. */

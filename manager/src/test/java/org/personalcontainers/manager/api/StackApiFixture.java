@@ -18,6 +18,8 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.SetSecretResult;
@@ -219,6 +221,12 @@ public final class StackApiFixture {
 
   public ServerResponse removeSecret(String secret) throws InterruptedException {
     return call("DELETE", "/v1/secrets/" + secret, new byte[0]);
+  }
+
+  /** Returns the warnings in the cluster status. */
+  public String warnings() throws InterruptedException {
+    byte[] body = call("GET", ApiEndpoints.GET_STATUS.path(), new byte[0]).body();
+    return JsonCodec.of(ClusterStatus.class).read(body).waiting().toString();
   }
 
   /** Returns the certificate list as JSON. */

@@ -20,6 +20,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.DnsSpec;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.IngressSpec;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
@@ -77,6 +78,12 @@ final class CertificateTestCluster {
     ClusterSpec spec = state().spec();
     ClusterSpec next = with(spec, ingress(spec.ingress().email(), challenge, dns));
     change(state -> new StateChangeRequest.Proposal.Accepted(state.withSpec(next), List.of()));
+  }
+
+  void setInternal(InternalIngress internal) {
+    IngressSpec next = state().spec().ingress().toBuilder().internal(Optional.of(internal)).build();
+    ClusterSpec spec = with(state().spec(), next);
+    change(state -> new StateChangeRequest.Proposal.Accepted(state.withSpec(spec), List.of()));
   }
 
   void setAcmeServer(IngressSpec.Acme server) {

@@ -27,7 +27,9 @@ import org.personalcontainers.core.spec.DnsZone;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.manager.stack.SecretRecord;
 import org.personalcontainers.manager.store.DocumentWrite;
 
@@ -99,6 +101,33 @@ final class DnsChallengeTest {
     assertEquals(Set.of(WILDCARD), cluster.repository().certificates().keySet());
     assertEquals(
         Optional.of(cluster.repository().bundle().content()), cluster.state().certificateBundle());
+  }
+
+  @Test
+  void ordersInternalNameOnlyWithDnsChallenge() throws InterruptedException {
+    cluster.deploy(BLOG.value(), "traefik.http.routers.web.entrypoints: internal");
+    runPass();
+    assertTrue(server.requests.isEmpty());
+    assertTrue(cluster.repository().orders().isEmpty());
+
+    cluster.setChallenge(Challenge.HTTP, dns());
+    storeToken("token");
+    runPass();
+    assertEquals(
+        Challenge.DNS,
+        assertInstanceOf(AcmeRequest.CreateOrder.class, server.requests.getFirst()).challenge());
+  }
+
+  @Test
+  void ordersInternalNameWithHttpChallengeIfConfigured() throws InterruptedException {
+    InternalIngress internal =
+        new InternalIngress(Subnet.parse("10.12.0.1/32"), 8443, Challenge.HTTP);
+    cluster.setInternal(internal);
+    cluster.deploy(BLOG.value(), "traefik.http.routers.web.entrypoints: internal");
+    runPass();
+    assertEquals(
+        Challenge.HTTP,
+        assertInstanceOf(AcmeRequest.CreateOrder.class, server.requests.getFirst()).challenge());
   }
 
   @Test

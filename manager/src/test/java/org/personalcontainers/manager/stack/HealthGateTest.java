@@ -37,6 +37,7 @@ import org.personalcontainers.manager.api.StackApiFixture;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.stack.HealthGateController.Timing;
 import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.transport.http.HttpProbe;
 
 /** Runs the health gate with its real periods on a simulated clock. */
 class HealthGateTest {
@@ -135,6 +136,14 @@ class HealthGateTest {
   }
 
   @Test
+  void checksInternalNameOnInternalEntryPoint() throws InterruptedException {
+    api.setInternalIngress((_, _, _) -> OptionalInt.of(503));
+    deploy(FILE.formatted(1, 1) + "        traefik.http.routers.shop.entrypoints: internal\n");
+    advance(40);
+    assertGate(Status.FAILED, 1);
+  }
+
+  @Test
   void passesWithinTwoSecondsWithoutHealthPath() throws InterruptedException {
     deploy("services: {web: {image: 'shop:1'}}\n");
     advance(1);
@@ -230,7 +239,7 @@ class HealthGateTest {
   void oneHealthyIngressNodeIsEnough() throws InterruptedException {
     IpAddress last =
         fixture.cluster().state().orElseThrow().spec().nodes().lastEntry().getValue().address();
-    api.setIngress((node, _, _) -> OptionalInt.of(node.equals(last) ? 200 : 502));
+    api.setIngress((node, _, _) -> OptionalInt.of(node.address().equals(last) ? 200 : 502));
     deployHealthy(1);
   }
 

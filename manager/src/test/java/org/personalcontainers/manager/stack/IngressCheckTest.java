@@ -16,7 +16,10 @@ import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.stack.IngressCheck.Health;
+import org.personalcontainers.transport.http.HttpProbe;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
@@ -45,9 +48,9 @@ class IngressCheckTest {
 
   /** Each status comes from another node. */
   private static Health health(String setting, int... statuses) {
-    Map<IpAddress, Integer> nodes = new HashMap<>();
+    Map<NodeSpec, Integer> nodes = new HashMap<>();
     for (int status : statuses) {
-      nodes.put(new IpAddress("192.0.2." + (nodes.size() + 1)), status);
+      nodes.put(NodeSpec.of(new NodeName("pi" + nodes.size()), IpAddress.UNSPECIFIED), status);
     }
     return checks(HOST, setting, true)
         .getFirst()

@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.stack;
+package org.personalcontainers.transport.http;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,12 +25,12 @@ import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
 /**
- * Sends an HTTPS request for a host name directly to an ingress node, regardless of DNS. The server
+ * Sends an HTTPS request for a host name directly to the ingress, regardless of DNS. The server
  * certificate is not verified, because the probe sends no secrets and reads only the status code.
  */
-record HttpProbe(InetSocketAddress address, String name, String path) {
+public record HttpProbe(InetSocketAddress address, String name, String path) {
   /** Not a valid HTTP status code. */
-  static final int NO_RESPONSE = 0;
+  public static final int NO_RESPONSE = 0;
 
   private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
   private static final Http1Config LIMITS =
@@ -40,7 +40,7 @@ record HttpProbe(InetSocketAddress address, String name, String path) {
    * Returns the status code, {@link #NO_RESPONSE} if the server accepts the connection but sends no
    * response, or empty if the connection fails.
    */
-  OptionalInt probe() {
+  public OptionalInt probe() {
     try (Socket plain = new Socket()) {
       plain.connect(address, TIMEOUT_MILLIS);
       plain.setSoTimeout(TIMEOUT_MILLIS);

@@ -1,0 +1,12 @@
+package org.personalcontainers.core.json;
+
+import java.util.Optional;
+
+/**
+ * The result of a request that an agent sent to its node's internal entry point.
+ *
+ * @param status empty if the agent could not connect
+ */
+public record ProbeResponse(Optional<Integer> status) {
+  public static final String PATH = "/v1/internal-ingress/probe";
+}
