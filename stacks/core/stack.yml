@@ -112,6 +112,8 @@ services:
       # Portainer's embedded database must not be on the shared volume.
       - portainer:/data
     deploy:
+      resources:
+        limits: {memory: 256M}
       labels:
         traefik.enable: "true"
         traefik.http.routers.portainer.rule: "Host(`portainer.${DOMAIN}`)"
@@ -129,6 +131,8 @@ services:
       - /var/lib/docker/volumes:/var/lib/docker/volumes
     deploy:
       mode: global
+      resources:
+        limits: {memory: 128M}
 networks:
   proxy_traefik: {external: true}
   portainer: {driver: overlay}

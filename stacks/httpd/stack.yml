@@ -10,7 +10,7 @@ x-settings:
     default: 2
     question: Number of replicas
   HTTPD_VERSION:
-    default: "2.4"
+    default: 2.4.68
 services:
   httpd:
     image: httpd:${HTTPD_VERSION}
@@ -19,6 +19,8 @@ services:
       - ${HTTPD_FILES}:/usr/local/apache2/htdocs:ro
     deploy:
       replicas: ${HTTPD_REPLICAS}
+      resources:
+        limits: {memory: 128M}
       placement:
         preferences:
           - spread: node.id

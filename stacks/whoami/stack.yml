@@ -8,13 +8,15 @@ x-settings:
     default: 3
     question: Number of replicas
   WHOAMI_VERSION:
-    default: v1.11
+    default: v1.11.0
 services:
   whoami:
     image: traefik/whoami:${WHOAMI_VERSION}
     networks: [proxy_traefik]
     deploy:
       replicas: ${WHOAMI_REPLICAS}
+      resources:
+        limits: {memory: 64M}
       placement:
         preferences:
           - spread: node.id

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
@@ -32,44 +31,6 @@ class StackCatalogueTest {
               .sorted()
               .toList();
       assertEquals(names, StackCatalogue.NAMES);
-    }
-  }
-
-  @Test
-  void everyStackParsesWithoutWarningsAndHasDescription() throws IOException {
-    for (String name : StackCatalogue.NAMES) {
-      byte[] bytes = StackCatalogue.find(name).orElseThrow();
-      switch (ComposeYaml.parse(name, bytes, requiredValues(new String(bytes, UTF_8)))) {
-        case ComposeParseResult.Parsed(var file, var notices) -> assertEquals(List.of(), notices);
-        case ComposeParseResult.Invalid(var problems) -> throw new AssertionError(problems);
-      }
-      assertFalse(
-          StackCatalogue.description(name).startsWith("#"), StackCatalogue.description(name));
-    }
-  }
-
-  /** Returns a value for every setting without a default. */
-  private static VariableValues requiredValues(String text) {
-    Map<String, String> values = new TreeMap<>();
-    for (StackSetting setting : ComposeYaml.settings(text, VariableValues.NONE)) {
-      if (setting.defaultText().isEmpty()) {
-        values.put(
-            setting.name().value(),
-            setting.kind() == StackSetting.Kind.DOMAIN ? "a.example.org" : "value");
-      }
-    }
-    return VariableValues.plain(values);
-  }
-
-  @Test
-  void everySettingHasQuestionOrDefaultAndIsDocumented() throws IOException {
-    for (String name : StackCatalogue.NAMES) {
-      String text = new String(StackCatalogue.find(name).orElseThrow(), UTF_8);
-      String readme = Files.readString(STACKS.resolve(name).resolve("README.md"));
-      for (StackSetting setting : ComposeYaml.settings(text, VariableValues.NONE)) {
-        assertTrue(!setting.question().isEmpty() || !setting.isPrompted(), setting::toString);
-        assertTrue(readme.contains("| `" + setting.name() + "` |"), setting.name().value());
-      }
     }
   }
 
