@@ -19,8 +19,8 @@ import org.personalcontainers.manager.reconciler.ReconcilePass;
 
 /**
  * Runs on the leader. Applies changed logins to existing services, and inspects the images of
- * failing services, so that agents can name the cause. It stores nothing: a new leader repeats
- * both.
+ * failing services, so that agents can name the cause. A new leader repeats both. It also stores
+ * the logins that stacks declare.
  */
 public final class RegistryController {
 
@@ -31,6 +31,7 @@ public final class RegistryController {
 
   private final ApiContext context;
   private final RegistryGateway gateway;
+  private final StackRegistryLogins stackLogins;
 
   /** When each inspection expires. */
   private final Map<Inspection, Instant> inspected = new HashMap<>();
@@ -50,6 +51,7 @@ public final class RegistryController {
   public RegistryController(ApiContext context, RegistryGateway gateway) {
     this.context = context;
     this.gateway = gateway;
+    this.stackLogins = new StackRegistryLogins(context);
   }
 
   /** Does nothing unless this manager is the leader and has observed the swarm. */
@@ -60,6 +62,7 @@ public final class RegistryController {
     if (pass.isEmpty() || stacks.isEmpty()) {
       return;
     }
+    stackLogins.runPass();
     List<ServiceStatus> services =
         stacks.get().values().stream()
             .flatMap(stack -> stack.services().values().stream())

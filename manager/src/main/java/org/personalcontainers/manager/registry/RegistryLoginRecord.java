@@ -11,13 +11,19 @@ import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
 
-/** A stored registry login. */
-public record RegistryLoginRecord(RegistryCredential credential, Instant at, String by) {
+/**
+ * A stored registry login.
+ *
+ * @param stack the stack that declares the login; empty if a user logged in
+ */
+public record RegistryLoginRecord(
+    RegistryCredential credential, Instant at, String by, Optional<StackName> stack) {
   private static final String KIND = "registry";
   private static final JsonCodec<RegistryLoginRecord> CODEC =
       JsonCodec.stored(RegistryLoginRecord.class);

@@ -11,6 +11,7 @@ import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
@@ -38,6 +39,7 @@ public record RegistryLogins(ApiContext context, RegistryGateway gateway) {
   public RegistryList.Registry login(
       RegistryHost registry, RegistryList.LoginRequest login, RequestContext request) {
     validate(login);
+    checkNotFromStack(registry);
     RegistryCredential credential =
         new RegistryCredential(
             registry, login.username(), login.password(), UUID.randomUUID().toString());
@@ -56,7 +58,8 @@ public record RegistryLogins(ApiContext context, RegistryGateway gateway) {
           "to remove one, run: pcctl registry logout REGISTRY");
     }
     RegistryLoginRecord record =
-        new RegistryLoginRecord(credential, context.clock().instant(), request.actor());
+        new RegistryLoginRecord(
+            credential, context.clock().instant(), request.actor(), Optional.empty());
     if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
       context.write(
           record.write(stored.map(StoredDocument::revision).orElse(DocumentWrite.ABSENT)));
@@ -101,6 +104,7 @@ public record RegistryLogins(ApiContext context, RegistryGateway gateway) {
 
   public void logout(RegistryHost registry, RequestContext request) {
     context.state();
+    checkNotFromStack(registry);
     StoredDocument stored =
         find(registry)
             .orElseThrow(
@@ -115,6 +119,16 @@ public record RegistryLogins(ApiContext context, RegistryGateway gateway) {
           EventType.REGISTRY_LOGOUT,
           EventSubject.Kind.REGISTRY.named(registry),
           "logged out of registry " + registry);
+    }
+  }
+
+  private void checkNotFromStack(RegistryHost registry) {
+    Optional<StackName> stack =
+        find(registry).flatMap(RegistryLoginRecord::read).flatMap(RegistryLoginRecord::stack);
+    if (stack.isPresent()) {
+      throw ApiException.conflict(
+          "the login to " + registry + " belongs to stack \"" + stack.get() + "\"",
+          "to change it, deploy the stack with other settings; to log out, stop or remove the stack");
     }
   }
 
