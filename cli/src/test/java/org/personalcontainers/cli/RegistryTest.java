@@ -71,6 +71,28 @@ final class RegistryTest extends ShopStackFixture {
   }
 
   @Test
+  void loginOfRegistryStackFollowsItsPasswordAndEndsWithIt() {
+    RegistryController leader =
+        new RegistryController(fixture.apiFixture().context(), this::respond);
+    fixture.run("stack", "deploy", "registry", "--set=DOMAIN=example.org", "--no-wait");
+    leader.runPass();
+    RegistryCredential generated = stored().getFirst();
+    assertEquals("registry.example.org", generated.registry().value());
+    assertTrue(fixture.run("stack", "password", "registry").out().contains(generated.password()));
+    String logout = fixture.run("registry", "logout", "registry.example.org").err();
+    assertTrue(logout.contains("belongs to stack \"registry\""), logout);
+
+    fixture.run("stack", "deploy", "registry", "--set=ADMIN_PASSWORD=other", "--no-wait", "--yes");
+    leader.runPass();
+    assertEquals("other", stored().getFirst().password());
+
+    login(PASSWORD, "ghcr.io");
+    fixture.run("stack", "rm", "registry", "--yes");
+    leader.runPass();
+    assertEquals(List.of(PASSWORD), stored().stream().map(RegistryCredential::password).toList());
+  }
+
+  @Test
   void storesNothingForWrongPasswordOrDryRun() {
     CliResult wrong = login("wrong", "ghcr.io");
     assertTrue(wrong.err().contains("ghcr.io rejected the user name or password"), wrong.err());

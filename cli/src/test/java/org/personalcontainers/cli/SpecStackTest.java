@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,24 @@ final class SpecStackTest {
     assertTrue(result.out().contains("pcctl stack deploy FILE --name mine"), result.out());
     CliResult withSettings = applyStacks("  httpd: {set: {httpd_domain: a.example.org}}\n");
     assertTrue(withSettings.out().contains("deploy stack httpd"), withSettings.out());
+  }
+
+  @Test
+  void deploysListedCatalogueStackWithItsFilesAndPasswords() throws IOException {
+    List<String> names = List.of("postgres", "registry", "verdaccio");
+    String out =
+        applyStacks(
+                "  postgres: {}\n  registry: {set: {domain: a.org}}\n  verdaccio: {set: {domain: a.org}}\n")
+            .out();
+    for (String name : names) {
+      assertTrue(out.contains("deploy stack " + name), out);
+    }
+    String passwords = fixture.run("stack", "password", "registry").out();
+    assertTrue(passwords.contains("ADMIN_PASSWORD"), passwords);
+
+    applyStacks("  registry: {set: {domain: b.org}}\n");
+    assertTrue(storedDocuments().contains("registry.b.org"));
+    assertEquals(passwords, fixture.run("stack", "password", "registry").out());
   }
 
   @Test

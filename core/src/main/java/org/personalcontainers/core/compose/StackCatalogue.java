@@ -14,7 +14,8 @@ public final class StackCatalogue {
   public static final StackName INGRESS_STACK = new StackName("core");
 
   /** A test checks this list against the directory. */
-  public static final List<String> NAMES = List.of("core", "httpd", "whoami");
+  public static final List<String> NAMES =
+      List.of("core", "httpd", "postgres", "registry", "verdaccio", "whoami");
 
   private StackCatalogue() {}
 

@@ -1,6 +1,7 @@
 package org.personalcontainers.lab.image;
 
 import java.util.List;
+import java.util.SortedMap;
 
 /** One component of an image and its source. */
 sealed interface ImagePart {
@@ -99,6 +100,20 @@ sealed interface ImagePart {
     @Override
     public List<String> packages() {
       return List.of(name + "=" + upstream + "*");
+    }
+  }
+
+  /**
+   * Packages from npm, installed in /usr/local without their install scripts.
+   *
+   * @param versions the version of each package
+   * @param overrides versions of dependencies that replace the declared ones
+   */
+  record NpmPackages(SortedMap<String, String> versions, SortedMap<String, String> overrides)
+      implements ImagePart {
+    @Override
+    public String describe() {
+      return "npm packages " + versions;
     }
   }
 

@@ -5,7 +5,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The catalogue's recipes. Each image starts the same way as its upstream image. */
@@ -23,7 +25,8 @@ final class ImageRecipes {
           nameServer(),
           registry(),
           httpd(),
-          postgres());
+          postgres(),
+          verdaccio());
 
   static final List<UnavailableImage> UNAVAILABLE =
       List.of(
@@ -199,7 +202,7 @@ final class ImageRecipes {
             .workingDirectory(home));
   }
 
-  /** Only the programs and modules that a plain database needs. Local clients need no password. */
+  /** Only the programs and modules that a plain database needs. */
   private static ImageRecipe postgres() {
     String home = "/usr/lib/postgresql/17/";
     Stream<FileCopy> server =
@@ -226,6 +229,33 @@ final class ImageRecipes {
             .command("postgres")
             .ports("5432/tcp")
             .volumes("/var/lib/postgresql/data"));
+  }
+
+  /** The last version that runs on Debian's Node.js 20. Like upstream, the image has npm. */
+  private static ImageRecipe verdaccio() {
+    return new ImageRecipe(
+        ImageName.of("verdaccio/verdaccio:6.8.0"),
+        List.of(
+            new ImagePart.Busybox(),
+            user("verdaccio", 10001, 65533),
+            new ImagePart.DebianPackage(
+                "nodejs",
+                "20.",
+                List.of(
+                    new FileCopy("/usr/bin/node", "/usr/local/bin/node"),
+                    new FileCopy("/usr/share/nodejs", "/usr/share/nodejs"))),
+            new ImagePart.NpmPackages(
+                new TreeMap<>(Map.of("verdaccio", "6.8.0", "npm", "10.8.2")),
+                // Verdaccio depends on a tag, which can move.
+                new TreeMap<>(Map.of("node-fetch", "2.7.0"))),
+            new ImagePart.WritableDirectory("/verdaccio/storage")),
+        ContainerDefaults.withEntrypoint()
+            .command(
+                "verdaccio", "--config", "/verdaccio/conf/config.yaml", "--listen", "0.0.0.0:4873")
+            .ports("4873/tcp")
+            .volumes("/verdaccio/storage")
+            .user("10001")
+            .workingDirectory("/opt/verdaccio"));
   }
 
   static ImagePart user(String name, int number, int group) {

@@ -1,9 +1,14 @@
 package org.personalcontainers.lab.image;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.personalcontainers.lab.real.HostCommand;
 import org.personalcontainers.lab.real.HostFiles;
+import org.personalcontainers.lab.real.HostPrerequisites;
 
 /** Builds images in a scratch directory of their own. */
 record LocalImageBuilder(Path home, CpuArchitecture architecture) implements ImageBuilder {
@@ -41,7 +46,24 @@ record LocalImageBuilder(Path home, CpuArchitecture architecture) implements Ima
       case ImagePart.DebianPackage programs -> debian.install(programs, tree);
       case ImagePart.CaCertificates _ -> debian.installCaCertificates(tree);
       case ImagePart.Busybox _ -> debian.installBusybox(tree);
+      case ImagePart.NpmPackages packages -> install(packages, tree);
       case ImagePart.TextFile text -> install(text, tree);
+    }
+  }
+
+  private static void install(ImagePart.NpmPackages packages, RootFileSystem tree) {
+    HostPrerequisites.ensureInstalled("npm", "npm");
+    ObjectNode manifest = JsonNodeFactory.instance.objectNode();
+    packages.versions().forEach(manifest.putObject("dependencies")::put);
+    packages.overrides().forEach(manifest.putObject("overrides")::put);
+    tree.write("/usr/local/lib/package.json", manifest.toString());
+    String prefix = "--prefix=" + tree.resolve("/usr/local/lib");
+    HostCommand.of("npm", "install", "--ignore-scripts", "--no-audit", "--no-package-lock", prefix)
+        .withTimeout(Duration.ofMinutes(15))
+        .runChecked();
+    HostFiles.createDirectory(tree.resolve("/usr/local/bin"));
+    for (String name : packages.versions().keySet()) {
+      tree.link("/usr/local/bin/" + name, "../lib/node_modules/.bin/" + name);
     }
   }
 

@@ -21,7 +21,7 @@ final class ComposeSchema {
   private static final ValueSchema TEXT_BY_NAME = new AnyKeys(ScalarType.LABEL);
   private static final ValueSchema LABELS = anyOf(TEXTS, TEXT_BY_NAME);
   private static final ValueSchema EXTERNAL =
-      anyOf(MappingSchemaBuilder.of(ScalarType.TEXT, "name").build(), ScalarType.FLAG);
+      anyOf(MappingSchemaBuilder.of(ScalarType.TEXT, "name").build(), ScalarType.OPTIONAL_FLAG);
 
   static final FixedKeys DOCUMENT =
       MappingSchemaBuilder.of(ScalarType.TEXT, "version")
