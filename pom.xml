@@ -6,6 +6,7 @@
 
   <groupId>org.personalcontainers</groupId>
   <artifactId>personal-containers</artifactId>
+  <!-- This version only names the jars and never changes. Packages get theirs from packaging/version.sh. -->
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Personal Containers</name>
@@ -564,6 +565,44 @@
       </build>
     </profile>
     <profile>
+      <!-- Sets ${build.version} in each module that has a Debian package, and deletes the package of the previous build. -->
+      <id>package-version</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/deb</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <id>package-version</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <exec executable="sh" outputproperty="build.version" logError="true" failonerror="true">
+                      <arg file="${project.basedir}/../packaging/version.sh"/>
+                    </exec>
+                    <delete>
+                      <fileset dir="${project.build.directory}" includes="*.deb *.changes"/>
+                    </delete>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Builds the Debian package of a daemon (a module that declares a system user). See packaging/README.md. -->
       <id>daemon</id>
       <activation>
@@ -668,7 +707,7 @@
                 </goals>
                 <configuration>
                   <attach>false</attach>
-                  <deb>${project.build.directory}/${deb.package}_${project.version}_all.deb</deb>
+                  <deb>${project.build.directory}/${deb.package}_${build.version}_all.deb</deb>
                   <controlDir>${deb}/control</controlDir>
                   <compression>xz</compression>
                   <dataSet>

@@ -55,9 +55,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <build.version>${project.version}</build.version>
-          </systemPropertyVariables>
           <properties>
             <!-- These tests mostly wait for responses, so running them in parallel halves the time. -->
             <configurationParameters>
@@ -88,6 +85,9 @@
               <includes>
                 <include>**/DebianPackageTest.java</include>
               </includes>
+              <systemPropertyVariables>
+                <build.version>${build.version}</build.version>
+              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>
@@ -234,7 +234,7 @@
             </goals>
             <configuration>
               <attach>false</attach>
-              <deb>${project.build.directory}/pcctl_${project.version}_all.deb</deb>
+              <deb>${project.build.directory}/pcctl_${build.version}_all.deb</deb>
               <compression>xz</compression>
               <dataSet>
                 <data>

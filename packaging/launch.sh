@@ -8,8 +8,8 @@ for jar in "$share"/*.jar; do
     class_path=$class_path${class_path:+:}$jar
 done
 # An AOT cache is valid for one package version and one JVM version, so its name contains both.
-cache=$root/var/cache/personal-containers/@deb.package@/@project.version@
-flags="@deb.flags@"
+cache=$root/var/cache/personal-containers/@deb.package@/@build.version@
+flags="@deb.flags@ -Dpersonal-containers.version=@build.version@"
 java=
 
 for home in /usr/lib/jvm/*-25-* /usr/lib/jvm/* "${JAVA_HOME:-}"; do

@@ -24,4 +24,6 @@ install_package() {
 # The package index may be outdated or empty, so update it and retry.
 install_package || { apt-get -q -o DPkg::Lock::Timeout=300 update && install_package; }
 echo "$sum" > "$mark"
+# Delete the files of other versions.
+find "$(dirname "$package")" -name "${name}_*.deb" ! -samefile "$package" -delete
 echo installed now

@@ -64,6 +64,7 @@ import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.TaskCountWatcher;
 import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
+import org.personalcontainers.core.api.BuildVersion;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
@@ -422,7 +423,7 @@ final class Agent implements AutoCloseable {
   private ServerResponse agentInfo() {
     AgentInfo info =
         new AgentInfo(
-            node, AgentVersion.NUMBER, instanceId, fenceStore.highest(), fenceStore.problem());
+            node, BuildVersion.NUMBER, instanceId, fenceStore.highest(), fenceStore.problem());
     return ServerResponse.json(JsonCodec.of(AgentInfo.class).write(info));
   }
 

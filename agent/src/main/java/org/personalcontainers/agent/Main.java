@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.personalcontainers.core.api.BuildVersion;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.transport.disk.IoErrorText;
@@ -26,7 +27,7 @@ public final class Main {
       Agent agent = Agent.start(AgentPaths.fromSystemProperties(), Main::log, Main::exitForRestart);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> close(agent)));
       notifyReady();
-      log("personal-containers-agent " + AgentVersion.NUMBER + " started");
+      log("personal-containers-agent " + BuildVersion.NUMBER + " started");
       // Returns the memory that only startup needed to the operating system.
       System.gc();
       new CountDownLatch(1).await();

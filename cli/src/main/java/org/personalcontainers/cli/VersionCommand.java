@@ -9,16 +9,12 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.core.api.BuildVersion;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl version}. */
 final class VersionCommand implements CliCommand {
-  /**
-   * A constant, because reading the jar manifest would take longer than the rest of this command.
-   */
-  static final String NUMBER = "0.1.0";
-
   @Override
   public String name() {
     return "version";
@@ -43,7 +39,7 @@ final class VersionCommand implements CliCommand {
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
     SequencedMap<String, String> fields = new LinkedHashMap<>();
-    fields.put("pcctl", NUMBER);
+    fields.put("pcctl", BuildVersion.NUMBER);
     fields.put("java", System.getProperty("java.runtime.version"));
     new KeyValueOutput(fields).print(console.out(), format);
     return ExitCode.SUCCESS;

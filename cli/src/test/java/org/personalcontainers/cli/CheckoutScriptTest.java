@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and copies the classes of this build.
  */
 final class CheckoutScriptTest {
-  private static final String VERSION = "pcctl  " + VersionCommand.NUMBER + "\n";
+  private static final String VERSION = "pcctl  1.2.3\n";
 
   private static final String MISSING_JDK_ERROR =
       """
@@ -44,6 +44,7 @@ final class CheckoutScriptTest {
     writeScript(checkoutDirectory.resolve("pcctl"), script());
     Files.createFile(checkoutDirectory.resolve("pom.xml"));
     Files.createDirectory(checkoutDirectory.resolve("packaging"));
+    writeScript(checkoutDirectory.resolve("packaging/version.sh"), "echo 1.2.3");
     for (String module : List.of("core", "transport", "cli")) {
       Files.createDirectories(checkoutDirectory.resolve(module).resolve("src"));
       Files.createFile(checkoutDirectory.resolve(module).resolve("pom.xml"));

@@ -26,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class DebianPackageTest {
+  private static final String VERSION = System.getProperty("build.version", "");
   private static final Path PACKAGE =
-      Path.of("target/pcctl_" + VersionCommand.NUMBER + "_all.deb").toAbsolutePath();
+      Path.of("target/pcctl_" + VERSION + "_all.deb").toAbsolutePath();
 
   private static final List<String> COMMON_COMMANDS =
       List.of(
@@ -65,13 +66,13 @@ final class DebianPackageTest {
     assertEquals(new ProcessResult(0, "", ""), script("postinst", "configure"));
     assertEquals(3, cacheFileNames().size());
     String cache = cacheFileNames().getFirst();
-    assertTrue(cache.startsWith(VersionCommand.NUMBER + "-25") && cache.endsWith(".aot"), cache);
+    assertTrue(cache.startsWith(VERSION + "-25") && cache.endsWith(".aot"), cache);
     String specCache = cache.replace(".aot", "-cluster.aot");
     assertEquals(specCache, cacheFileNames().getLast());
 
     ProcessResult version = pcctl(Map.of(), "version");
     assertEquals(0, version.code());
-    assertTrue(version.out().startsWith("pcctl  " + VersionCommand.NUMBER + "\n"), version.out());
+    assertTrue(version.out().startsWith("pcctl  " + VERSION + "\n"), version.out());
     assertEquals("", version.err());
     ProcessResult strict = pcctl(Map.of("JAVA_TOOL_OPTIONS", "-XX:AOTMode=on"), "version");
     assertEquals(
@@ -79,6 +80,7 @@ final class DebianPackageTest {
         strict.out(),
         "with AOTMode=on, the JVM starts only if it can use the cache");
     assertEquals(2, pcctl(Map.of(), "versoin").code());
+    assertEquals(VERSION + "\n", run("dpkg-deb", "--field", PACKAGE.toString(), "Version").out());
   }
 
   /**
@@ -143,7 +145,7 @@ final class DebianPackageTest {
   void upgradeDropsAndRebuildsCaches() throws Exception {
     assertEquals(0, script("prerm", "upgrade", "0.2.0").code());
     assertFalse(Files.exists(caches()));
-    script("postinst", "configure", VersionCommand.NUMBER);
+    script("postinst", "configure", VERSION);
     assertEquals(3, cacheFileNames().size());
   }
 

@@ -3,6 +3,7 @@ package org.personalcontainers.manager;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.personalcontainers.core.api.BuildVersion;
 import org.personalcontainers.manager.server.Manager;
 import org.personalcontainers.manager.server.ManagerPaths;
 import org.personalcontainers.transport.acceptor.RefusalLog;
@@ -26,7 +27,7 @@ public final class Main {
       Manager manager = Manager.start(ManagerPaths.defaults(), Main::log, Main::halt);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> close(manager)));
       notifyReady();
-      log("personal-containers-manager is listening");
+      log("personal-containers-manager " + BuildVersion.NUMBER + " is listening");
       // Returns the memory that was needed only during startup to the operating system.
       System.gc();
       new CountDownLatch(1).await();
