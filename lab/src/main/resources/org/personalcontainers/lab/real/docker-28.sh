@@ -20,7 +20,7 @@ host_apt download 'docker.io=28.*' 'docker-cli=28.*' containerd runc tini-static
 printf '#!/bin/sh\nexit 101\n' > "$tree/usr/sbin/policy-rc.d"
 chmod 755 "$tree/usr/sbin/policy-rc.d"
 chroot "$tree" /usr/bin/env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive \
-  sh -c 'dpkg -i /root/docker-28/*.deb'
+  sh -c 'apt-get -q -y --no-install-recommends install /root/docker-28/*.deb'
 rm -r "$work" "$tree/usr/sbin/policy-rc.d"
 
 # Use the defaults of Docker 29, which Debian does not have.
