@@ -57,6 +57,8 @@ services:
       # /ping and /metrics are on port 8080, which is not published.
       - --ping=true
       - --metrics.prometheus=true
+      # The cluster sets this variable while the tracing stack is deployed.
+      - --tracing${PCCTL_TRACING_URL:+.otlp.http.endpoint}=${PCCTL_TRACING_URL:-false}
       - --global.checkNewVersion=false
       - --global.sendAnonymousUsage=false
     # Traefik parses untrusted requests. Swarm ignores no-new-privileges, but a process cannot gain

@@ -27,6 +27,7 @@ public record SpecStackSettings(
   public static final VariableName INTERNAL_PORT = new VariableName("PCCTL_INTERNAL_PORT");
   private static final VariableName INTERNAL_ADDRESS = new VariableName("PCCTL_INTERNAL_ADDRESS");
   private static final VariableName ADMIN_ENTRY_POINT = new VariableName("PCCTL_ADMIN_ENTRYPOINT");
+  private static final VariableName TRACING_URL = new VariableName("PCCTL_TRACING_URL");
   private static final SettingName DOMAIN = new SettingName("domain");
 
   public SpecStackSettings {
@@ -68,16 +69,26 @@ public record SpecStackSettings(
   }
 
   /**
-   * Also returns the {@link #ingressVariables} that the file uses and that have no other value.
+   * Also returns the variables that the file uses and that have no other value: the {@link
+   * #ingressVariables}, and for the ingress stack the URL of the tracing stack.
    *
    * @param file the name of the compose file, which for a catalogue stack is its name
    * @param supplied the user's values
    */
   public static SpecStackSettings of(
-      ClusterSpec spec, StackName stack, String file, String text, VariableValues supplied) {
+      ClusterSpec spec,
+      SortedMap<StackName, DesiredStack> desired,
+      StackName stack,
+      String file,
+      String text,
+      VariableValues supplied) {
     SpecStackSettings listed = of(spec, stack);
     VariableValues explicit = VariableValues.merge(listed.values(), supplied);
     SortedMap<VariableName, String> variables = ingressVariables(spec, stack, file);
+    if (stack.equals(StackCatalogue.INGRESS_STACK)
+        && desired.get(StackCatalogue.TRACING_STACK) instanceof DesiredStack.Running) {
+      variables.put(TRACING_URL, "http://tasks.tracing_jaeger:4318/v1/traces");
+    }
     variables
         .keySet()
         .removeIf(name -> !text.contains(name.value()) || explicit.find(name).isPresent());

@@ -13,9 +13,11 @@ public final class StackCatalogue {
   /** The stack that runs Traefik. */
   public static final StackName INGRESS_STACK = new StackName("core");
 
+  /** The stack to which Traefik sends traces while it is deployed. */
+  public static final StackName TRACING_STACK = new StackName("tracing");
+
   /** A test checks this list against the directory. */
-  public static final List<String> NAMES =
-      List.of("core", "httpd", "postgres", "registry", "verdaccio", "whoami");
+  public static final List<String> NAMES = List.of("core", "httpd", "influxdb", "logging", "netdata", "postgres", "registry", "tracing", "verdaccio", "whoami");
 
   private StackCatalogue() {}
 

@@ -15,7 +15,9 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
 
   static ImageCatalogue standard() {
     return new ImageCatalogue(
-        Stream.of(ImageRecipes.ALL, TelemetryImages.ALL, MonitoringImages.ALL).flatMap(List::stream).toList(),
+        Stream.of(ImageRecipes.ALL, TelemetryImages.ALL, MonitoringImages.ALL)
+            .flatMap(List::stream)
+            .toList(),
         ImageRecipes.UNAVAILABLE);
   }
 

@@ -91,8 +91,11 @@ final class TelemetryImages {
                 """),
             new ImagePart.DebianPackage("curl", "8.", unchanged("/usr/bin/curl")),
             new ImagePart.DebianPackage(
-                "netdata-core", "1.37.1", unchanged("/usr/sbin/netdata", "/usr/lib/netdata/conf.d")),
-            new ImagePart.DebianPackage("netdata-web", "1.37.1", unchanged("/usr/share/netdata/web"))),
+                "netdata-core",
+                "1.37.1",
+                unchanged("/usr/sbin/netdata", "/usr/lib/netdata/conf.d")),
+            new ImagePart.DebianPackage(
+                "netdata-web", "1.37.1", unchanged("/usr/share/netdata/web"))),
         ContainerDefaults.withEntrypoint("/usr/sbin/run.sh").ports("19999/tcp"));
   }
 

@@ -24,6 +24,7 @@ import org.personalcontainers.core.api.StackPasswordList;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
@@ -34,6 +35,7 @@ import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.registry.ImageUpdateRecord;
+import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.ServiceOverrider;
@@ -194,6 +196,7 @@ record StackEndpoints(
     DeployStackResult change =
         uploads.checkExisting(updater.deploy(request, apiRequest, resources));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
+    updateTracing(apiRequest);
     return change;
   }
 
@@ -201,6 +204,7 @@ record StackEndpoints(
     StackName name = apiRequest.path(ApiParameters.STACK);
     DeployStackResult change = new StackUpdater(context, name).rollback(apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_ROLLED_BACK, "rolled back");
+    updateTracing(apiRequest);
     return change;
   }
 
@@ -237,6 +241,7 @@ record StackEndpoints(
     DeployStackResult change =
         operation.apply(new StackStartStop(context, new StackUpdater(context, name)), apiRequest);
     recordEvent(apiRequest, change, type, verb);
+    updateTracing(apiRequest);
     return change;
   }
 
@@ -244,7 +249,15 @@ record StackEndpoints(
     StackName name = apiRequest.path(ApiParameters.STACK);
     DeployStackResult change = new StackUpdater(context, name).remove(apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_REMOVED, "removed");
+    updateTracing(apiRequest);
     return change;
+  }
+
+  private void updateTracing(ApiRequest apiRequest) throws InterruptedException {
+    if (apiRequest.path(ApiParameters.STACK).equals(StackCatalogue.TRACING_STACK)
+        && ApiContext.runMode(apiRequest) != ApiContext.RunMode.DRY_RUN) {
+      SpecStackDeployer.updateTracing(context, context.attribution(apiRequest));
+    }
   }
 
   private void recordEvent(

@@ -4,8 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -85,17 +87,42 @@ public record SpecStackDeployer(
    *     stopped or removed them
    */
   Proposal.Accepted deployChanged(Optional<ClusterSpec> before, ClusterState state) {
-    SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>(state.stacks());
-    List<DocumentWrite> writes = new ArrayList<>();
     SortedSet<StackName> names = SpecStackSettings.stacks(state.spec(), state.stacks());
     names.removeIf(name -> before.isPresent() && !hasChangedSpec(name, before.get(), state));
     if (before.filter(old -> !old.ingress().equals(state.spec().ingress())).isPresent()) {
       repository.running(state.stacks()).entrySet().stream()
-          .filter(stack -> stack.getValue().hasOutdatedVariables(state.spec(), stack.getKey()))
+          .filter(stack -> stack.getValue().hasOutdatedVariables(state.spec(), state.stacks(), stack.getKey()))
           .forEach(stack -> names.add(stack.getKey()));
     }
+    SequencedSet<StackName> ordered = new LinkedHashSet<>(names);
+    if (names.contains(StackCatalogue.TRACING_STACK)) {
+      // The ingress stack's variables depend on the tracing stack.
+      ordered.addFirst(StackCatalogue.TRACING_STACK);
+      ordered.addAll(runningIngress(state));
+    }
+    return deploy(ordered, state, "cluster.yml");
+  }
+
+  /**
+   * Redeploys the ingress stack if the tracing stack was started or stopped since it was deployed.
+   */
+  public static void updateTracing(ApiContext context, Attribution attribution)
+      throws InterruptedException {
+    context.changeReadingStore(
+        state -> of(context, attribution).deploy(runningIngress(state), state, "tracing stack"));
+  }
+
+  private static List<StackName> runningIngress(ClusterState state) {
+    return state.stacks().get(StackCatalogue.INGRESS_STACK) instanceof DesiredStack.Running
+        ? List.of(StackCatalogue.INGRESS_STACK)
+        : List.of();
+  }
+
+  private Proposal.Accepted deploy(Iterable<StackName> names, ClusterState state, String cause) {
+    SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>(state.stacks());
+    List<DocumentWrite> writes = new ArrayList<>();
     for (StackName name : names) {
-      prepare(name, state)
+      prepare(name, state.withStacks(desiredStacks), cause)
           .filter(deployment -> fits(writes, deployment.writes()))
           .ifPresent(
               deployment -> {
@@ -154,7 +181,7 @@ public record SpecStackDeployer(
         && DocumentSet.bytes(writes) + DocumentSet.bytes(more) <= MAX_BYTES;
   }
 
-  private Optional<Deployment> prepare(StackName name, ClusterState state) {
+  private Optional<Deployment> prepare(StackName name, ClusterState state, String cause) {
     SpecStackSettings specSettings = SpecStackSettings.of(state.spec(), name);
     DesiredStack desired =
         Optional.ofNullable(state.stacks().get(name)).orElseGet(DesiredStack.Removed::new);
@@ -165,14 +192,19 @@ public record SpecStackDeployer(
               .filter(
                   last ->
                       !run.settings().equals(specSettings.content())
-                          || last.hasOutdatedVariables(state.spec(), name))
+                          || last.hasOutdatedVariables(state.spec(), state.stacks(), name))
               .flatMap(
                   last ->
-                      prepare(name, state, redeployRequest(last, specSettings), Optional.of(last)));
+                      prepare(
+                          name,
+                          state,
+                          redeployRequest(last, specSettings),
+                          Optional.of(last),
+                          cause));
       case DesiredStack.Stopped _ -> Optional.empty();
       case DesiredStack.Removed _ ->
           catalogueRequest(name)
-              .flatMap(request -> prepare(name, state, request, Optional.empty()));
+              .flatMap(request -> prepare(name, state, request, Optional.empty(), cause));
     };
   }
 
@@ -199,10 +231,12 @@ public record SpecStackDeployer(
       StackName name,
       ClusterState state,
       DeployStackRequest request,
-      Optional<StackRevision> before) {
+      Optional<StackRevision> before,
+      String cause) {
     SpecStackSettings specSettings =
         SpecStackSettings.of(
             state.spec(),
+            state.stacks(),
             name,
             request.file(),
             request.text(),
@@ -223,7 +257,7 @@ public record SpecStackDeployer(
           parsed
               .revision()
               .withOverrides(before.map(StackRevision::overrides).orElseGet(TreeMap::new))
-              .withCause("cluster.yml");
+              .withCause(cause);
       retention.checkQuota(revision);
       return repository
           .resolveSecrets(name, revision)

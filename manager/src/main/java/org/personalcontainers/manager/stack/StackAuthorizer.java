@@ -48,6 +48,7 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
     }
     SortedSet<StackName> names = new TreeSet<>(state.stacks().keySet());
     names.add(StackCatalogue.INGRESS_STACK);
+    names.add(StackCatalogue.TRACING_STACK);
     for (StackName other : names) {
       if (other.equals(name)) {
         reject(
@@ -109,6 +110,9 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
   }
 
   private List<String> currentPrivileges(StackName name) {
+    if (name.equals(StackCatalogue.TRACING_STACK)) {
+      return List.of("the tracing stack receives the URL of every request to the ingress");
+    }
     return name.equals(StackCatalogue.INGRESS_STACK)
         ? List.of("the core stack runs the cluster's ingress")
         : currentContent(name)

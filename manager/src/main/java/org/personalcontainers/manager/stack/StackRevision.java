@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
@@ -286,8 +287,9 @@ public record StackRevision(
   /**
    * Returns whether deploying the file again would give it other values from the ingress section.
    */
-  public boolean hasOutdatedVariables(ClusterSpec spec, StackName name) {
-    return !SpecStackSettings.of(spec, name, file, text, values())
+  public boolean hasOutdatedVariables(
+      ClusterSpec spec, SortedMap<StackName, DesiredStack> desired, StackName name) {
+    return !SpecStackSettings.of(spec, desired, name, file, text, values())
         .variables()
         .equals(specSettings.variables());
   }

@@ -124,7 +124,12 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         StackRepository.of(context),
         name,
         SpecStackSettings.of(
-            context.state().spec(), name, request.file(), request.text(), supplied),
+            context.state().spec(),
+            context.state().stacks(),
+            name,
+            request.file(),
+            request.text(),
+            supplied),
         current,
         VolumePlacement.of(context));
   }

@@ -31,7 +31,7 @@ final class InternalIngressWarnings {
         .running(input.stacks())
         .forEach(
             (name, revision) ->
-                InternalIngressCheck.problem(input.spec(), name, revision)
+                InternalIngressCheck.problem(input.spec(), input.stacks(), name, revision)
                     .ifPresent(
                         text ->
                             warnings.add(

@@ -48,7 +48,7 @@ final class ComposeSchema {
             ScalarType.TEXT, "image", "hostname", "isolation", "restart", "stop_signal")
         .and(ScalarType.TEXT, "user", "working_dir")
         .and(ScalarType.FLAG, "init", "read_only", "stdin_open", "tty")
-        .and(ScalarType.OPTIONAL_FLAG, OnlyIfFilter.KEY)
+        .and(ScalarType.OPTIONAL_FLAG, OnlyIfFilter.KEY, OnlyIfFilter.UNLESS)
         .and(ScalarType.COUNT, "oom_score_adj")
         .and(ScalarType.DURATION, "stop_grace_period")
         .and(TEXT_OR_TEXTS, "command", "entrypoint", "dns", "dns_search", "tmpfs")

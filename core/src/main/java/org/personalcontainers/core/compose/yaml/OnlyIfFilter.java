@@ -6,10 +6,15 @@ import java.util.Map;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 
-/** Removes the services, configs and secrets whose {@code x-only-if} key is false. */
+/**
+ * Removes the services, configs and secrets whose {@code x-only-if} key is false, or whose {@code
+ * x-unless} key is true.
+ */
 final class OnlyIfFilter {
   /** Docker ignores keys that start with x-. */
   static final String KEY = "x-only-if";
+
+  static final String UNLESS = "x-unless";
 
   private static final List<String> SECTIONS = List.of("services", "configs", "secrets");
 
@@ -37,18 +42,23 @@ final class OnlyIfFilter {
                 result.put(
                     name,
                     new Entry(
-                        entry.key(), entry.position(), YamlTreeEdits.without(definition, KEY)));
+                        entry.key(),
+                        entry.position(),
+                        YamlTreeEdits.without(YamlTreeEdits.without(definition, KEY), UNLESS)));
               }
             });
     return YamlTreeEdits.with(section, result);
   }
 
   private static boolean isEnabled(YamlNode.Mapping definition) {
+    return !has(definition, KEY, "false") && !has(definition, UNLESS, "true");
+  }
+
+  private static boolean has(YamlNode.Mapping definition, String key, String value) {
     return definition
-        .entry(KEY)
+        .entry(key)
         .filter(
-            entry ->
-                entry.value() instanceof YamlNode.Scalar scalar && scalar.text().equals("false"))
-        .isEmpty();
+            entry -> entry.value() instanceof YamlNode.Scalar scalar && scalar.text().equals(value))
+        .isPresent();
   }
 }

@@ -97,6 +97,18 @@ class StackSettingsTest {
   }
 
   @Test
+  void removesServiceIfUnlessIsTrue() {
+    String text = "services: {web: {image: nginx}, db: {image: redis, x-unless: '${URL:+true}'}}";
+    for (String url : List.of("", "redis://other")) {
+      ComposeParseResult result =
+          ComposeYaml.parse("a.yml", text, VariableValues.plain(Map.of("URL", url)));
+      ComposeFile file =
+          assertInstanceOf(ComposeParseResult.Parsed.class, result, result::toString).file();
+      assertEquals(url.isEmpty() ? 2 : 1, file.services().size());
+    }
+  }
+
+  @Test
   void reportsMissingRequiredSettings() {
     String messages = problems(ComposeYaml.parse("a.yml", FILE, VariableValues.NONE));
     assertTrue(
