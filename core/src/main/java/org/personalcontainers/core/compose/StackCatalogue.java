@@ -17,7 +17,18 @@ public final class StackCatalogue {
   public static final StackName TRACING_STACK = new StackName("tracing");
 
   /** A test checks this list against the directory. */
-  public static final List<String> NAMES = List.of("core", "httpd", "influxdb", "logging", "netdata", "postgres", "registry", "tracing", "verdaccio", "whoami");
+  public static final List<String> NAMES =
+      List.of(
+          "core",
+          "httpd",
+          "influxdb",
+          "logging",
+          "netdata",
+          "postgres",
+          "registry",
+          "tracing",
+          "verdaccio",
+          "whoami");
 
   private StackCatalogue() {}
 

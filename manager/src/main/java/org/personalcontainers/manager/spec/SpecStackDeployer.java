@@ -91,7 +91,11 @@ public record SpecStackDeployer(
     names.removeIf(name -> before.isPresent() && !hasChangedSpec(name, before.get(), state));
     if (before.filter(old -> !old.ingress().equals(state.spec().ingress())).isPresent()) {
       repository.running(state.stacks()).entrySet().stream()
-          .filter(stack -> stack.getValue().hasOutdatedVariables(state.spec(), state.stacks(), stack.getKey()))
+          .filter(
+              stack ->
+                  stack
+                      .getValue()
+                      .hasOutdatedVariables(state.spec(), state.stacks(), stack.getKey()))
           .forEach(stack -> names.add(stack.getKey()));
     }
     SequencedSet<StackName> ordered = new LinkedHashSet<>(names);

@@ -84,12 +84,19 @@ public record InternalIngressCheck(IngressSpec ingress) {
   }
 
   /** Returns why a running stack does not match the ingress section, with the remedy. */
-  public static Optional<String> problem(ClusterSpec spec, SortedMap<StackName, DesiredStack> desired, StackName name, StackRevision revision) {
+  public static Optional<String> problem(
+      ClusterSpec spec,
+      SortedMap<StackName, DesiredStack> desired,
+      StackName name,
+      StackRevision revision) {
     if (revision.hasOutdatedVariables(spec, desired, name)) {
       String source = StackCatalogue.NAMES.contains(revision.file()) ? revision.file() : "FILE";
       return Optional.of(
           "the ingress section of cluster.yml has changed since it was deployed"
- + (name.equals(StackCatalogue.INGRESS_STACK) ? ", or tracing was turned on or off" : "") + "; run: pcctl stack deploy "
+              + (name.equals(StackCatalogue.INGRESS_STACK)
+                  ? ", or tracing was turned on or off"
+                  : "")
+              + "; run: pcctl stack deploy "
               + (source.equals(name.value()) ? source : source + " --name " + name));
     }
     return spec.ingress().internal().isEmpty()
