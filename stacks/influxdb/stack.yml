@@ -38,7 +38,7 @@ services:
   telegraf:
     image: telegraf:${TELEGRAF_VERSION}
     # Replaces the image's entry point, whose user cannot open Docker's socket.
-    entrypoint: [telegraf, --config, /etc/telegraf/telegraf.conf, --unprotected]
+    entrypoint: [telegraf, --config, /etc/telegraf/telegraf.conf, --unprotected, --strict-env-handling]
     environment:
       NODE: "{{.Node.Hostname}}"
       INFLUX_URL: http://tasks.${PCCTL_STACK:-influxdb}_influxdb:8086

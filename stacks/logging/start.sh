@@ -7,4 +7,4 @@ fi
 # Telegraf does not start with an incomplete file.
 grep -qs '}$' /state/positions.json || rm -f /state/positions.json
 sh /etc/telegraf/link-containers.sh
-SINCE=$since exec telegraf --config /etc/telegraf/telegraf.conf --unprotected
+SINCE=$since exec telegraf --config /etc/telegraf/telegraf.conf --unprotected --strict-env-handling
