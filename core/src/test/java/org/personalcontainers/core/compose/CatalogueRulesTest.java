@@ -31,6 +31,7 @@ class CatalogueRulesTest {
           Map.entry("core/portainer-agent", "the image has only the agent"),
           Map.entry("core/traefik", "each check would start a second Traefik process"),
           Map.entry("httpd/httpd", "the image has no HTTP client"),
+          Map.entry("logging/victorialogs", "the image has only the server"),
           Map.entry("whoami/whoami", "the image has only the server"));
 
   /** Services without a memory limit, and the reason. */
