@@ -17,6 +17,8 @@
     <picocli.sources>${project.build.directory}/picocli-sources</picocli.sources>
     <deb>${project.build.directory}/deb</deb>
     <deb.package>pcctl</deb.package>
+    <!-- The default apt repository of "pcctl node install". A release sets it with -Drepository.url=URL. -->
+    <repository.url/>
     <!-- Without useNativeAccessorOnly, reflection generates classes at each start that no AOT cache holds. -->
     <deb.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true -Xlog:disable -Xlog:all=warning:stderr</deb.flags>
   </properties>

@@ -3,6 +3,7 @@ package org.personalcontainers.cli.node;
 import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.install.NodeInstallCommand;
 
 /** The {@code pcctl node} command group. */
 public final class NodeCommands implements CommandGroup {
@@ -21,6 +22,7 @@ public final class NodeCommands implements CommandGroup {
     return List.of(
         new NodeListCommand(),
         new NodeShowCommand(),
+        new NodeInstallCommand(),
         new NodeAdmitCommand(),
         new NodeReplaceCommand(),
         new NodeLabelCommand(),

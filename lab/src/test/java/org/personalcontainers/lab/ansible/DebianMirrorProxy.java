@@ -20,7 +20,7 @@ import org.personalcontainers.lab.real.RealNode;
  * Serves Debian packages to lab nodes, which cannot reach a mirror. Downloads them with the host's
  * apt configuration.
  */
-final class DebianMirrorProxy implements AutoCloseable {
+public final class DebianMirrorProxy implements AutoCloseable {
   private static final String FETCH = "/usr/lib/apt/apt-helper";
   private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(3);
 
@@ -35,7 +35,7 @@ final class DebianMirrorProxy implements AutoCloseable {
   }
 
   /** Starts a proxy on the host's address in the node's network. */
-  static DebianMirrorProxy startFor(RealNode node, Path cache) throws IOException {
+  public static DebianMirrorProxy startFor(RealNode node, Path cache) throws IOException {
     InetAddress address =
         InetAddress.getByName(node.shell("ip -4 route show default | cut -d ' ' -f 3"));
     HttpServer server = HttpServer.create(new InetSocketAddress(address, 0), 0);
@@ -47,7 +47,7 @@ final class DebianMirrorProxy implements AutoCloseable {
   }
 
   /** Makes this proxy the node's only apt source. */
-  void configureApt(RealNode node) {
+  public void configureApt(RealNode node) {
     node.shell(
         """
         set -e

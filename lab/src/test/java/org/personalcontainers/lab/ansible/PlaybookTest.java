@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.lab.real.BareMachine;
 import org.personalcontainers.lab.real.BuiltPackages;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
@@ -24,15 +25,6 @@ import org.personalcontainers.lab.real.RealNodes;
 class PlaybookTest {
   private static final String JOIN_FILE_CONTENT =
       "cluster: home\nkey: pc-not-a-real-key\nmanagers: [anna]\n";
-
-  /** Removes the packages that a lab machine has and a fresh Debian does not. */
-  private static final String REMOVE_PREREQUISITES =
-      """
-      systemctl stop docker.socket docker containerd glusterd
-      DEBIAN_FRONTEND=noninteractive apt-get -q -y --purge --autoremove remove docker.io docker-cli \
-        containerd runc glusterfs-server glusterfs-client glusterfs-common nftables iptables \
-        openjdk-25-jre-headless
-      """;
 
   /** Simulates another distribution, which has bsdtar but not Debian's helper scripts. */
   private static final String WITHOUT_DPKG =
@@ -57,8 +49,7 @@ class PlaybookTest {
     AnsibleRunner ansible = AnsibleRunner.install();
     for (RealNode node : lab.nodes()) {
       node.output("cp", "/etc/hosts", HOSTS_BEFORE);
-      node.outputWithin(TIMEOUT, "sh", "-c", REMOVE_PREREQUISITES);
-      assertFalse(node.run("sh", "-c", "command -v dockerd glusterd java nft").ok());
+      BareMachine.removePrerequisites(node);
     }
 
     try (DebianMirrorProxy mirror =
