@@ -31,12 +31,12 @@ import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 
 /**
- * Turns three machines without Docker, GlusterFS and Java into a cluster, and adds a fourth. The
- * user on anna has sudo with a password; on the others, root logs in.
+ * Turns three machines without Docker, GlusterFS and Java into a cluster, and adds pi1, which
+ * already has the packages. The user on anna has sudo with a password; on the others, root logs in.
  */
 @RealNodes(
-    value = 0,
-    plainHosts = {"anna", "berta", "carla", "dora"})
+    value = 1,
+    plainHosts = {"anna", "berta", "carla"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NodeInstallOnNodesTest {
@@ -61,7 +61,7 @@ class NodeInstallOnNodesTest {
   private PackagedPcctl pcctl;
   private DebianMirrorProxy mirror;
   private RealNode anna;
-  private RealNode dora;
+  private RealNode pi1;
   private List<RealNode> three;
 
   @BeforeAll
@@ -69,7 +69,7 @@ class NodeInstallOnNodesTest {
     home = directory;
     pcctl = PackagedPcctl.unpackInto(home);
     anna = lab.node("anna");
-    dora = lab.node("dora");
+    pi1 = lab.node("pi1");
     three = List.of(anna, lab.node("berta"), lab.node("carla"));
     HostPrerequisites.ensureInstalled("ssh", "openssh-client");
     HostCommand.of("ssh-keygen", "-q", "-N", "", "-t", "ed25519", "-f", home + "/key").runChecked();
@@ -81,7 +81,7 @@ class NodeInstallOnNodesTest {
       node.output("sh", "-ec", ENABLE_SSH, "sh", publicKey);
     }
     anna.outputWithin(TIMEOUT, "sh", "-ec", ADD_USER, "sh", PASSWORD);
-    dora.shell("mkdir -p /boot/firmware && echo rootwait > " + KERNEL_OPTIONS);
+    pi1.shell("mkdir -p /boot/firmware && echo rootwait > " + KERNEL_OPTIONS);
   }
 
   @AfterAll
@@ -132,29 +132,29 @@ class NodeInstallOnNodesTest {
   @Order(3)
   void addsNodeAndReportsWhetherAdmissionIsNeeded() {
     // Without a node of the cluster, the command prepares a new cluster.
-    String alone = installSuccessfully(List.of(dora));
-    if (!dora.run("grep", "-qw", "memory", "/sys/fs/cgroup/cgroup.controllers").ok()) {
-      assertEquals("rootwait cgroup_enable=memory", dora.output("cat", KERNEL_OPTIONS));
+    String alone = installSuccessfully(List.of(pi1));
+    if (!pi1.run("grep", "-qw", "memory", "/sys/fs/cgroup/cgroup.controllers").ok()) {
+      assertEquals("rootwait cgroup_enable=memory", pi1.output("cat", KERNEL_OPTIONS));
       assertMatches("sudo reboot", alone);
     }
 
     String key = anna.shell("pcctl cluster key --ttl 1s | awk '$1 == \"key\" { print $2 }'");
     Await.until(
         TIMEOUT, "the key to expire", () -> anna.shell("pcctl cluster key ls").contains("xpired"));
-    dora.shell(
+    pi1.shell(
         "echo 'cluster: home\nkey: %s\nmanagers: [%s]' > %s"
             .formatted(key, anna.address(), JOIN_FILE));
     Await.until(
         TIMEOUT,
         Duration.ofSeconds(2),
-        "dora's request",
-        () -> anna.shell("pcctl node ls").contains("dora"));
-    assertMatches("ssh .* pcctl node admit dora", installSuccessfully(List.of(anna, dora)));
+        "pi1's request",
+        () -> anna.shell("pcctl node ls").contains("pi1"));
+    assertMatches("ssh .* pcctl node admit pi1", installSuccessfully(List.of(anna, pi1)));
 
-    dora.output("rm", JOIN_FILE);
+    pi1.output("rm", JOIN_FILE);
     assertMatches(
-        login(dora) + " +Joined; no admission is needed", installSuccessfully(List.of(anna, dora)));
-    assertMatches("dora +" + dora.address(), anna.shell("pcctl node ls"));
+        login(pi1) + " +Joined; no admission is needed", installSuccessfully(List.of(anna, pi1)));
+    assertMatches("pi1 +" + pi1.address(), anna.shell("pcctl node ls"));
   }
 
   private void assertChangesNothing(List<RealNode> nodes) {
