@@ -27,6 +27,7 @@ final class CommandSpecsTest {
           Path.of("../docs/tutorial.md"),
           Path.of("../docs/guides/install.md"),
           Path.of("../docs/guides/three-pis.md"),
+          Path.of("../docs/guides/digitalocean.md"),
           Path.of("../docs/guides/one-server.md"),
           Path.of("../docs/guides/nodes.md"),
           Path.of("../docs/guides/certificates.md"),

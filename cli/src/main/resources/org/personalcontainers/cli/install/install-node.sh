@@ -4,7 +4,7 @@
 #   sh install-node.sh check|install|joined|needs-reboot [--repository URL] [--subnet CIDR] [--user NAME]
 #
 # "check" changes nothing. "install" does only what is missing, and uses these files next to the script:
-#   join.yml        moved into place; THIS_NODE in it stands for the machine's address
+#   join.yml        moved into place; THIS_NODE in it is replaced with the machine's address
 #   repository.asc  the repository's key; downloaded from the repository if the file is missing or empty
 #   *.deb           the packages, if there is no repository
 # pcctl reads the output, which consists of "key: value" lines.
