@@ -11,12 +11,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Set;
 import org.personalcontainers.transport.http.BoundedHttpServer;
+import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
 
 /**
- * Serves the Docker socket proxy on a Unix socket in a directory that only root can enter.
- * Containers mount the directory instead of the socket, so that they find the new socket after the
- * agent restarts.
+ * Serves the Docker socket proxy and HAProxy's routes on a Unix socket in a directory that only
+ * root can enter. Containers mount the directory instead of the socket, so that they find the new
+ * socket after the agent restarts.
  */
 public final class DockerProxyListener implements AutoCloseable {
   static final String SOCKET_NAME = "docker.sock";
@@ -56,8 +57,12 @@ public final class DockerProxyListener implements AutoCloseable {
   public static DockerProxyListener open(Path directory, DockerSocketProxy proxy)
       throws IOException {
     createDirectory(directory);
+    RequestHandler haproxy = new HaproxyConfigEndpoint(directory, proxy.snapshots());
+    RequestHandler router =
+        request ->
+            (request.path().equals(HaproxyConfigEndpoint.PATH) ? haproxy : proxy).handle(request);
     return new DockerProxyListener(
-        BoundedHttpServer.unix(directory.resolve(SOCKET_NAME), SOCKET_PERMISSIONS, LIMITS, proxy),
+        BoundedHttpServer.unix(directory.resolve(SOCKET_NAME), SOCKET_PERMISSIONS, LIMITS, router),
         proxy);
   }
 

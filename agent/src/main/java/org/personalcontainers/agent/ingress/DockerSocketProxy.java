@@ -114,6 +114,10 @@ public final class DockerSocketProxy implements RequestHandler {
     }
   }
 
+  RoutingSnapshotCache snapshots() {
+    return snapshots;
+  }
+
   /** Waits a few seconds at most for running provider passes to finish. */
   void drain() throws InterruptedException {
     passes.drain();

@@ -24,7 +24,7 @@ import picocli.CommandLine.ParseResult;
  * Prompts for the ACME email address when the ingress stack is deployed, and saves it in
  * cluster.yml.
  */
-record AcmeEmailPrompt(ApiClient client, CliConsole console) {
+record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
   private static final String PROMPT =
       "Email address for ordering certificates (leave empty to skip)";
 
@@ -37,8 +37,8 @@ record AcmeEmailPrompt(ApiClient client, CliConsole console) {
   static void prompt(StackName stack, ApiClient client, ParseResult args, CliConsole console) {
     boolean interactive =
         !CliOptions.isSet(args, CliOptions.YES) && !CliOptions.isSet(args, CliOptions.DRY_RUN);
-    if (stack.equals(StackCatalogue.INGRESS_STACK) && console.isTerminal() && interactive) {
-      new AcmeEmailPrompt(client, console).prompt();
+    if (StackCatalogue.INGRESS_STACKS.contains(stack) && console.isTerminal() && interactive) {
+      new AcmeEmailPrompt(stack, client, console).prompt();
     }
   }
 
@@ -81,7 +81,7 @@ record AcmeEmailPrompt(ApiClient client, CliConsole console) {
     SpecRevision next = new SpecRevision(current.revision(), withEmail(email, current.yaml()));
     ApplySpecResult change =
         client.send(
-            ApiEndpoints.APPLY_SPEC.call(next).with(ApiParameters.REASON, "stack deploy core"));
+            ApiEndpoints.APPLY_SPEC.call(next).with(ApiParameters.REASON, "stack deploy " + stack));
     console.err().println("Email address saved in revision " + change.revision() + ".");
     console.err().flush();
   }

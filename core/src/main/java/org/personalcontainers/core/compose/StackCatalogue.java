@@ -13,6 +13,11 @@ public final class StackCatalogue {
   /** The stack that runs Traefik. */
   public static final StackName INGRESS_STACK = new StackName("core");
 
+  public static final StackName HAPROXY = new StackName("haproxy");
+
+  /** The stacks that serve ports 80 and 443. Only one of them can run. */
+  public static final List<StackName> INGRESS_STACKS = List.of(INGRESS_STACK, HAPROXY);
+
   /** The stack to which Traefik sends traces while it is deployed. */
   public static final StackName TRACING_STACK = new StackName("tracing");
 
@@ -20,6 +25,7 @@ public final class StackCatalogue {
   public static final List<String> NAMES =
       List.of(
           "core",
+          "haproxy",
           "httpd",
           "influxdb",
           "logging",

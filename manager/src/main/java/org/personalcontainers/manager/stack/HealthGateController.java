@@ -202,7 +202,8 @@ public final class HealthGateController implements AutoCloseable {
   private DeploymentMonitor monitor(Deployment deployment, PlanningInput input) {
     HealthGate gate = deployment.desired().gate().orElseThrow();
     boolean hasIngress =
-        input.stacks().get(StackCatalogue.INGRESS_STACK) instanceof DesiredStack.Running;
+        StackCatalogue.INGRESS_STACKS.stream()
+            .anyMatch(name -> input.stacks().get(name) instanceof DesiredStack.Running);
     return new DeploymentMonitor(
         timing,
         gate,

@@ -27,8 +27,8 @@ import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.manager.user.UserRequestException;
 
 /**
- * Reserves privileged stacks for admins: the core stack, and stacks with settings that give access
- * to the host. Every check passes for an admin.
+ * Reserves privileged stacks for admins: the ingress stacks, and stacks with settings that give
+ * access to the host. Every check passes for an admin.
  */
 public record StackAuthorizer(Caller caller, ClusterState state, StackRepository stacks) {
   private static final int MAX_PROBLEMS = 20;
@@ -47,7 +47,7 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
       return;
     }
     SortedSet<StackName> names = new TreeSet<>(state.stacks().keySet());
-    names.add(StackCatalogue.INGRESS_STACK);
+    names.addAll(StackCatalogue.INGRESS_STACKS);
     names.add(StackCatalogue.TRACING_STACK);
     for (StackName other : names) {
       if (other.equals(name)) {
@@ -113,8 +113,8 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
     if (name.equals(StackCatalogue.TRACING_STACK)) {
       return List.of("the tracing stack receives the URL of every request to the ingress");
     }
-    return name.equals(StackCatalogue.INGRESS_STACK)
-        ? List.of("the core stack runs the cluster's ingress")
+    return StackCatalogue.INGRESS_STACKS.contains(name)
+        ? List.of("the " + name + " stack runs the cluster's ingress")
         : currentContent(name)
             .flatMap(content -> privileges(name).find(content).stream())
             .distinct()
@@ -137,7 +137,7 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
                     .orElse(revision.stack()));
   }
 
-  /** The private directory and the directories of the core stack are reserved for admins. */
+  /** The private directory and the directories of the ingress are reserved for admins. */
   private ComposePrivileges privileges(StackName name) {
     List<Path> reserved = new ArrayList<>();
     for (VolumeSpec volume : state.spec().storage().volumes().values()) {
@@ -145,7 +145,8 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
         reserved.add(Path.of(volume.mount().value(), "private"));
       }
     }
-    currentContent(StackCatalogue.INGRESS_STACK)
+    StackCatalogue.INGRESS_STACKS.stream()
+        .flatMap(this::currentContent)
         .map(ComposePrivileges::bindSources)
         .forEach(reserved::addAll);
     return new ComposePrivileges(state.spec(), name, reserved);

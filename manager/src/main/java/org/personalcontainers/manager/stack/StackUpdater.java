@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
@@ -60,6 +62,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     warnings.addAll(
         new InternalIngressCheck(context.state().spec().ingress())
             .validate(name, parsed.revision()));
+    warnings.addAll(haproxyWarnings(parsed.revision()));
     warnings.addAll(networkWarnings(parsed.revision()));
     // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =
@@ -96,14 +99,29 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   /** Only a warning, because the operator may run a different reverse proxy. */
   private List<String> missingIngressWarnings(SortedSet<CertificateDomain> names) {
     boolean hasIngress =
-        name.equals(StackCatalogue.INGRESS_STACK)
-            || context.state().stacks().containsKey(StackCatalogue.INGRESS_STACK);
+        StackCatalogue.INGRESS_STACKS.contains(name)
+            || StackCatalogue.INGRESS_STACKS.stream()
+                .anyMatch(context.state().stacks()::containsKey);
     return names.isEmpty() || hasIngress
         ? List.of()
         : List.of(
             names.first()
                 + " is not reachable yet because the ingress (Traefik) is not deployed; to deploy"
                 + " it, run: pcctl stack deploy core");
+  }
+
+  /** A deployment of HAProxy itself affects all running stacks. */
+  private List<String> haproxyWarnings(StackRevision revision) {
+    SortedMap<StackName, RenderedStack> affected = new TreeMap<>();
+    if (name.equals(StackCatalogue.HAPROXY)) {
+      affected.putAll(
+          new TraefikNameCheck(context.state(), StackRepository.of(context), name, List.of())
+              .others());
+    } else if (context.state().stacks().get(StackCatalogue.HAPROXY)
+        instanceof DesiredStack.Running) {
+      affected.put(name, revision.stack());
+    }
+    return IngressStackCheck.haproxyWarnings(affected);
   }
 
   /** Services restart when a network definition changes, but the network itself stays the same. */

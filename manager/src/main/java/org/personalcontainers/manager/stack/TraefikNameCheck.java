@@ -37,13 +37,14 @@ public record TraefikNameCheck(
       Pattern.compile(
           "(traefik\\.(?:http|tcp|udp)\\.(?:routers|services|middlewares)\\.[^.]+)\\..+");
 
-  /** Throws if another running stack uses one of the same names or routing rules. */
+  /** Throws if another running stack uses one of the same names or rules, or the ingress ports. */
   public SecretReferences.Resolved validate(SecretReferences.Resolved resolved) {
     SortedMap<String, SortedSet<String>> ownNames = labelsByName(resolved.stack());
     ownRevisions.forEach(
         revision -> ownNames.entrySet().removeAll(labelsByName(revision.stack()).entrySet()));
     SortedMap<StackName, List<String>> conflicts = new TreeMap<>();
     SortedMap<StackName, RenderedStack> others = others();
+    IngressStackCheck.checkOnlyIngress(stack, others.keySet());
     others.forEach((other, rendered) -> conflicts.put(other, conflicts(ownNames, rendered)));
     conflicts.values().removeIf(List::isEmpty);
     if (!conflicts.isEmpty()) {
@@ -54,7 +55,7 @@ public record TraefikNameCheck(
   }
 
   /** Returns all other stacks that are desired to run. */
-  private SortedMap<StackName, RenderedStack> others() {
+  SortedMap<StackName, RenderedStack> others() {
     SortedMap<StackName, RenderedStack> others = new TreeMap<>();
     state
         .stacks()

@@ -69,9 +69,12 @@ public final class ComposeYaml {
         normalizer.normalize(KeyPath.ROOT, ComposeSchema.DOCUMENT, enabled);
     YamlNode.Mapping document =
         normalized.orElse(enabled) instanceof YamlNode.Mapping mapping ? mapping : enabled;
+    YamlNode.Mapping routed =
+        new HostNameKeyTranslator(normalizer, diagnostics, tree)
+            .translate(OnlyIfFilter.apply(document), all);
     ComposeFile file =
         new ComposeDocumentParser(interpolator, diagnostics)
-            .parse(translate(OnlyIfFilter.apply(document), diagnostics), all);
+            .parse(translate(routed, diagnostics), all);
     StackExtensions.validate(tree, normalizer, diagnostics);
     interpolator.reportMissing(all.byName().keySet());
     return problems.isEmpty()

@@ -35,6 +35,13 @@ final class StacksParser {
       stack(root.path(ClusterSpecParser.STACKS).key(entry.key()), entry)
           .ifPresent(stack -> stacks.put(stack.name(), stack));
     }
+    if (stacks.containsKey(new StackName("core")) && stacks.containsKey(new StackName("haproxy"))) {
+      context.add(
+          root.path(ClusterSpecParser.STACKS),
+          mapping.orElseThrow().position(),
+          "the stacks core and haproxy cannot run together: both are an ingress on ports 80 and 443",
+          "remove one of them");
+    }
     root.recordOrigin(ClusterSpecParser.STACKS);
     return stacks;
   }

@@ -1,0 +1,116 @@
+package org.personalcontainers.core.compose.yaml;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType;
+import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.spec.tree.YamlNode;
+
+/**
+ * Translates the top-level keys {@code x-external-host-names} and {@code x-container-port} to
+ * Traefik labels and the ingress network. Labels that the service already has take precedence.
+ *
+ * @param source the file before normalization, which drops the keys
+ */
+record HostNameKeyTranslator(
+    ComposeNormalizer normalizer, ComposeDiagnostics diagnostics, YamlNode.Mapping source) {
+  private static final String HOST_NAMES = "x-external-host-names";
+  private static final String PORT = "x-container-port";
+  private static final String SERVICE = "application";
+  private static final String NETWORKS = "networks";
+  private static final String NETWORK = "proxy_traefik";
+
+  YamlNode.Mapping translate(YamlNode.Mapping document, VariableValues values) {
+    Optional<ComposeNode> names = read(HOST_NAMES, new ValueSchema.ListOf(ScalarType.TEXT));
+    String rule =
+        names.map(ComposeNode::items).orElse(List.of()).stream()
+            .flatMap(item -> parse(item, DomainName::new).stream())
+            .map(name -> "Host(`" + name + "`)")
+            .collect(Collectors.joining(" || "));
+    List<ComposeNode> services = new ComposeNode(KeyPath.ROOT, document).children("services");
+    if (rule.isEmpty() || services.isEmpty()) {
+      return document;
+    }
+    String target = services.size() == 1 ? services.getFirst().path().last() : SERVICE;
+    if (services.stream().noneMatch(service -> service.path().last().equals(target))) {
+      diagnostics.reject(
+          names.orElseThrow().path(),
+          names.orElseThrow().tree(),
+          "the file has several services, and none is named " + SERVICE,
+          "give that name to the service that receives the requests");
+      return document;
+    }
+    String router =
+        values.find(new VariableName("PCCTL_STACK")).map(VariableValue::reveal).orElse(SERVICE);
+    Map<String, String> labels = new LinkedHashMap<>();
+    labels.put("traefik.enable", "true");
+    labels.put("traefik.http.routers." + router + ".rule", rule);
+    labels.put(
+        "traefik.http.services." + router + ".loadbalancer.server.port",
+        read(PORT, ScalarType.TEXT)
+            .flatMap(port -> parse(port, HostNameKeyTranslator::port))
+            .orElse("80"));
+    YamlNode.Mapping routed =
+        YamlTreeEdits.mapServices(
+            document,
+            (node, service) ->
+                node.path().last().equals(target)
+                    ? YamlTreeEdits.update(
+                        attach(node, service),
+                        "deploy",
+                        deploy -> YamlTreeEdits.withSettings(deploy, "labels", labels))
+                    : service);
+    return YamlTreeEdits.update(routed, NETWORKS, HostNameKeyTranslator::declareNetwork);
+  }
+
+  private Optional<ComposeNode> read(String key, ValueSchema schema) {
+    KeyPath path = KeyPath.ROOT.key(key);
+    return source
+        .entry(key)
+        .flatMap(entry -> normalizer.normalize(path, schema, entry.value()))
+        .map(tree -> new ComposeNode(path, tree));
+  }
+
+  private <T> Optional<T> parse(ComposeNode node, Function<String, T> parser) {
+    return node.scalar().flatMap(scalar -> diagnostics.parse(node.path(), scalar, parser));
+  }
+
+  private static String port(String text) {
+    if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > 65_535) {
+      throw new InvalidValueException(
+          "invalid port " + InvalidValueException.quoted(text), "use a number from 1 to 65535");
+    }
+    return text;
+  }
+
+  /** A service without networks stays in the default network. */
+  private static YamlNode.Mapping attach(ComposeNode node, YamlNode.Mapping service) {
+    if (node.child(NETWORKS).map(ComposeNode::names).orElse(List.of()).isEmpty()) {
+      return YamlTreeEdits.withItem(
+          YamlTreeEdits.withItem(service, NETWORKS, ComposeReferenceCheck.DEFAULT_NETWORK),
+          NETWORKS,
+          NETWORK);
+    }
+    return YamlTreeEdits.child(service, NETWORKS).isPresent()
+        ? YamlTreeEdits.update(
+            service, NETWORKS, networks -> YamlTreeEdits.update(networks, NETWORK, same -> same))
+        : YamlTreeEdits.withItem(service, NETWORKS, NETWORK);
+  }
+
+  private static YamlNode.Mapping declareNetwork(YamlNode.Mapping networks) {
+    YamlNode external = new YamlNode.Scalar(networks.position(), "true", YamlNode.Style.PLAIN);
+    return networks.entry(NETWORK).isPresent()
+        ? networks
+        : YamlTreeEdits.update(
+            networks, NETWORK, network -> YamlTreeEdits.with(network, "external", external));
+  }
+}
