@@ -22,56 +22,6 @@ import org.personalcontainers.core.spec.InvalidValueException;
  * output does not depend on the order of Docker's lists, because every change causes a reload.
  */
 final class HaproxyConfigRenderer {
-  private static final String HTTP_FRONTEND =
-      """
-      frontend web
-        bind :80
-        acl challenge path_beg /.well-known/acme-challenge/
-        http-request redirect scheme https code 301 if !challenge METH_GET
-        http-request redirect scheme https code 308 if !challenge
-        default_backend %s
-
-      backend not-found
-        http-request return status 404 content-type text/plain string "404 page not found\\n"
-      """;
-
-  /** Paths are normalized, so that /%61dmin or //admin cannot bypass the router of /admin. */
-  private static final String HTTPS_FRONTEND =
-      """
-
-      frontend %s
-        bind :%d ssl %s
-        http-request normalize-uri percent-decode-unreserved
-        http-request normalize-uri path-merge-slashes
-        http-request normalize-uri path-strip-dot
-        http-request normalize-uri path-strip-dotdot full
-        http-request del-header X-Forwarded- -m beg
-        http-request set-header X-Forwarded-For %%[src]
-        http-request set-header X-Forwarded-Host %%[req.hdr(host)]
-        http-request set-header X-Forwarded-Port %%[req.hdr(host),port_only,regsub(^0$,443)]
-        http-request set-header X-Forwarded-Proto https
-        http-request set-header X-Real-Ip %%[src]
-        http-request set-var(txn.host) req.hdr(host),host_only,lower
-        default_backend not-found
-      """;
-
-  /** The health gate expects Traefik's status if no container accepts the connection. */
-  private static final String BACKEND =
-      """
-
-      backend %s
-        http-after-response set-status 502 if { txn.sess_term_state -m str SC sC } { nbsrv gt 0 }
-      """;
-
-  /** Hashing blocks other requests, so valid credentials are remembered until the next reload. */
-  private static final String BASIC_AUTH =
-      """
-        stick-table type binary len 32 size 100 expire 1h
-        http-request set-var(txn.login) req.fhdr(authorization,1),sha2
-        http-request auth realm '%2$s' unless { var(txn.login),in_table(%1$s) } || { http_auth(%1$s) }
-        http-request track-sc0 var(txn.login)
-      """;
-
   /**
    * A route with its containers.
    *
@@ -93,7 +43,18 @@ final class HaproxyConfigRenderer {
       RoutingSnapshot snapshot, String certificates, Optional<String> challengeServer) {
     HaproxyConfigRenderer config = new HaproxyConfigRenderer();
     config.text.append(
-        HTTP_FRONTEND.formatted(challengeServer.isPresent() ? "acme-challenge" : "not-found"));
+        """
+      frontend web
+        bind :80
+        acl challenge path_beg /.well-known/acme-challenge/
+        http-request redirect scheme https code 301 if !challenge METH_GET
+        http-request redirect scheme https code 308 if !challenge
+        default_backend %s
+
+      backend not-found
+        http-request return status 404 content-type text/plain string "404 page not found\\n"
+      """
+            .formatted(challengeServer.isPresent() ? "acme-challenge" : "not-found"));
     challengeServer.ifPresent(
         server -> config.line("\nbackend acme-challenge\n  server agent %s".formatted(server)));
     List<Backend> backends = backends(snapshot);
@@ -159,7 +120,26 @@ final class HaproxyConfigRenderer {
   }
 
   private void addFrontend(String name, int port, String certificates, List<Backend> backends) {
-    text.append(HTTPS_FRONTEND.formatted(name, port, certificates));
+    // Paths are normalized, so that /%61dmin or //admin cannot bypass the router of /admin.
+    text.append(
+        """
+
+      frontend %s
+        bind :%d ssl %s
+        http-request normalize-uri percent-decode-unreserved
+        http-request normalize-uri path-merge-slashes
+        http-request normalize-uri path-strip-dot
+        http-request normalize-uri path-strip-dotdot full
+        http-request del-header X-Forwarded- -m beg
+        http-request set-header X-Forwarded-For %%[src]
+        http-request set-header X-Forwarded-Host %%[req.hdr(host)]
+        http-request set-header X-Forwarded-Port %%[req.hdr(host),port_only,regsub(^0$,443)]
+        http-request set-header X-Forwarded-Proto https
+        http-request set-header X-Real-Ip %%[src]
+        http-request set-var(txn.host) req.hdr(host),host_only,lower
+        default_backend not-found
+      """
+            .formatted(name, port, certificates));
     for (Backend backend : backends) {
       HaproxyRoute route = backend.route();
       if (route.entryPoints().contains(name)) {
@@ -175,7 +155,14 @@ final class HaproxyConfigRenderer {
 
   private void addBackend(Backend backend) {
     HaproxyRoute route = backend.route();
-    text.append(BACKEND.formatted(backend.name()));
+    // The health gate expects Traefik's status if no container accepts the connection.
+    text.append(
+        """
+
+      backend %s
+        http-after-response set-status 502 if { txn.sess_term_state -m str SC sC } { nbsrv gt 0 }
+      """
+            .formatted(backend.name()));
     route
         .hsts()
         .ifPresent(
@@ -203,7 +190,15 @@ final class HaproxyConfigRenderer {
 
   /** Ends the backend's section. */
   private void addBasicAuth(String backend, HaproxyRoute.BasicAuth auth) {
-    text.append(BASIC_AUTH.formatted(backend, auth.realm()));
+    // Hashing blocks other requests, so valid credentials are remembered until the next reload.
+    text.append(
+        """
+        stick-table type binary len 32 size 100 expire 1h
+        http-request set-var(txn.login) req.fhdr(authorization,1),sha2
+        http-request auth realm '%2$s' unless { var(txn.login),in_table(%1$s) } || { http_auth(%1$s) }
+        http-request track-sc0 var(txn.login)
+      """
+            .formatted(backend, auth.realm()));
     if (auth.removeHeader()) {
       line("  http-request del-header Authorization");
     }

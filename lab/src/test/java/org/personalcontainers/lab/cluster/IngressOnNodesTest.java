@@ -1,23 +1,15 @@
 package org.personalcontainers.lab.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
-import org.personalcontainers.lab.real.CommandResult;
-import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 
@@ -26,61 +18,16 @@ import org.personalcontainers.lab.real.RealNodes;
  * failure. Slow, because compiling podinfo takes minutes.
  */
 @RealNodes(3)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class IngressOnNodesTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+class IngressOnNodesTest extends IngressContract {
   private static final Duration FAILOVER = Duration.ofSeconds(30);
 
-  private RealLab cluster;
-  private LabIngress ingress;
-  private RealNode pi1;
-
-  @BeforeAll
-  void bootstrap(RealLab lab) {
-    cluster = lab;
-    ingress = new LabIngress(lab);
-    ingress.load(System.out::println);
-    LabBootstrapper bootstrapper = new LabBootstrapper(lab);
-    bootstrapper.writeJoinFiles();
-    bootstrapper.awaitJoinRequests();
-    pi1 = lab.node("pi1");
-    CommandResult result = pi1.runWithin(TIMEOUT, "pcctl", "cluster", "bootstrap", "--yes");
-    assertTrue(result.ok(), result.toString());
+  @Override
+  protected void deployIngress() {
+    ingress.deployCore(pi1);
   }
 
   @Test
-  @Order(1)
-  void servesAppOverHttpsOnEveryNode() {
-    ingress.deploy(pi1);
-    cluster.nodes().forEach(ingress::awaitServing);
-  }
-
-  @Test
-  @Order(2)
-  void redirectsHttpToHttps() {
-    for (RealNode node : cluster.nodes()) {
-      String output =
-          pi1.shell(
-              "curl -s -o /dev/null -w '%{redirect_url}' -H 'Host: "
-                  + LabIngress.DOMAIN
-                  + "' http://"
-                  + node.address()
-                  + "/a");
-      assertEquals("https://" + LabIngress.DOMAIN + "/a", output);
-    }
-  }
-
-  @Test
-  @Order(3)
-  void returns404ForUnknownHost() {
-    String output =
-        pi1.shell("curl -sk -o /dev/null -w '%{http_code}' https://" + pi1.address() + "/");
-    assertEquals("404", output);
-  }
-
-  @Test
-  @Order(4)
+  @Order(20)
   void traefikHasNoDockerSocket() {
     String mounts =
         pi1.shell(
@@ -89,68 +36,7 @@ class IngressOnNodesTest {
   }
 
   @Test
-  @Order(5)
-  void updatesSingleReplicaWithoutFailedRequests() {
-    List<AvailabilityProbe> probes = startProbes();
-    ingress.deployApp(pi1, "--env", "GREETING=one");
-    probes.forEach(IngressOnNodesTest::assertNoFailures);
-  }
-
-  @Test
-  @Order(6)
-  void updatesReplicasWithoutFailedRequests() {
-    ingress.deployApp(pi1, "--replicas", "3");
-    List<AvailabilityProbe> probes = startProbes();
-    ingress.deployApp(pi1, "--replicas", "3", "--env", "GREETING=two");
-    probes.forEach(IngressOnNodesTest::assertNoFailures);
-  }
-
-  @Test
-  @Order(7)
-  void rollsBackCrashingUpdateWithoutFailedRequests() {
-    List<AvailabilityProbe> probes = startProbes();
-    CommandResult result =
-        pi1.runWithin(
-            TIMEOUT,
-            "sh",
-            "-c",
-            "pcctl stack deploy - --name podinfo --yes <<'END'\n" + crashingStack() + "END");
-    assertEquals(1, result.exitCode(), result.toString());
-    assertTrue(result.err().contains("the update failed and was rolled back"), result.toString());
-    probes.forEach(IngressOnNodesTest::assertNoFailures);
-  }
-
-  private List<AvailabilityProbe> startProbes() {
-    return cluster.nodes().stream()
-        .map(node -> AvailabilityProbe.start(node, LabIngress.DOMAIN, "/version"))
-        .toList();
-  }
-
-  private static void assertNoFailures(AvailabilityProbe probe) {
-    AvailabilityProbe.Stats stats = probe.stop();
-    assertTrue(stats.total() > 0 && stats.failed() == 0, stats.toString());
-  }
-
-  /** Returns the app's compose file with a command that crashes. */
-  private String crashingStack() {
-    return pi1.output(
-                "pcctl",
-                "app",
-                "deploy",
-                LabIngress.PODINFO,
-                "--port",
-                "9898",
-                "--domain",
-                LabIngress.DOMAIN,
-                "--replicas",
-                "3",
-                "--show")
-            .replace("    networks:", "    command: [./podinfo, --no-such-flag]\n    networks:")
-        + "\n";
-  }
-
-  @Test
-  @Order(8)
+  @Order(21)
   void survivesLeaderFailure() {
     RealNode dead = leader();
     cluster.kill(List.of(dead.name()));
@@ -163,7 +49,7 @@ class IngressOnNodesTest {
   }
 
   @Test
-  @Order(9)
+  @Order(22)
   void reschedulesSingleReplicaAfterNodeFailure() {
     ingress.deployApp(pi1, "--replicas", "1");
     RealNode dead = taskNode();
@@ -197,7 +83,7 @@ class IngressOnNodesTest {
   }
 
   @Test
-  @Order(10)
+  @Order(23)
   void recoversFromPowerCutOfAllNodes() {
     List<NodeName> all = cluster.nodes().stream().map(RealNode::name).toList();
     cluster.kill(all);

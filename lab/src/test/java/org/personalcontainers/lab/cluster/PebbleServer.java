@@ -15,7 +15,7 @@ import org.testcontainers.images.builder.Transferable;
 /**
  * A real Pebble ACME server in a container. Its host name is {@code pebble}, as in its certificate.
  */
-final class PebbleServer {
+public final class PebbleServer {
   static final String DIRECTORY = "https://pebble:14000/dir";
 
   private static final String IMAGE = "ghcr.io/letsencrypt/pebble";
@@ -56,7 +56,7 @@ final class PebbleServer {
    * Starts Pebble with a DNS server that resolves every name to the target. All nodes use that DNS
    * server.
    */
-  static PebbleServer start(RealLab lab, RealNode client, RealNode target) {
+  public static PebbleServer start(RealLab lab, RealNode client, RealNode target) {
     ServiceContainers.Service dns = ServiceContainers.create(lab, DNS_IMAGE);
     dns.withCommand(
             "-dns01=:53",
@@ -99,7 +99,7 @@ final class PebbleServer {
   }
 
   /** Returns the ingress section of a cluster.yml that uses this server. */
-  String ingressSection() {
+  public String ingressSection() {
     return "ingress:\n" + ingressSettings();
   }
 
