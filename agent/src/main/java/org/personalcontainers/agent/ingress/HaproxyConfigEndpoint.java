@@ -30,17 +30,6 @@ record HaproxyConfigEndpoint(Path directory, RoutingSnapshotCache snapshots)
   private static final Pattern CERTIFICATE = Pattern.compile("certFile: (\\S+)");
   private static final Pattern CHALLENGE_SERVER = Pattern.compile("url: \"http://(\\S+)\"");
 
-  private static final String GLOBAL =
-      """
-      global
-        set-var proc.routes str(%s)
-        # For normalize-uri.
-        expose-experimental-directives
-        # The key of NAME.crt is in NAME.key.
-        ssl-load-extra-del-ext
-
-      """;
-
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     try {
@@ -84,7 +73,18 @@ record HaproxyConfigEndpoint(Path directory, RoutingSnapshotCache snapshots)
     }
     new DurableFile(list)
         .write((String.join("\n", certificates) + "\n").getBytes(StandardCharsets.UTF_8));
-    return ServerResponse.text(200, GLOBAL.formatted(version) + routes);
+    String global =
+        """
+      global
+        set-var proc.routes str(%s)
+        # For normalize-uri.
+        expose-experimental-directives
+        # The key of NAME.crt is in NAME.key.
+        ssl-load-extra-del-ext
+
+      """
+            .formatted(version);
+    return ServerResponse.text(200, global + routes);
   }
 
   private static List<String> find(Pattern pattern, String text) {
