@@ -12,11 +12,14 @@ services:
       - -c
       - |
         touch /tmp/routes.cfg
-        while sleep 1; do
+        haproxy -W -db -f /usr/local/etc/haproxy/haproxy.cfg -f /tmp/routes.cfg &
+        master=$$!
+        trap 'kill -USR1 $$master; wait; exit' USR1 TERM
+        while sleep 1 && kill -0 $$master; do
           wget -qO /tmp/next.cfg http://127.0.0.1:8405/haproxy.cfg && [ -s /tmp/next.cfg ] &&
-            mv /tmp/next.cfg /tmp/routes.cfg && kill -USR2 1
-        done &
-        exec haproxy -W -db -f /usr/local/etc/haproxy/haproxy.cfg -f /tmp/routes.cfg
+            mv /tmp/next.cfg /tmp/routes.cfg && kill -USR2 $$master
+        done
+        exit 1
     configs:
       - {source: haproxy, target: /usr/local/etc/haproxy/haproxy.cfg}
     # Only root can read the certificates and use the agent's socket.
@@ -26,8 +29,7 @@ services:
     read_only: true
     tmpfs: ["/tmp:size=16m"]
     # The ports are closed while HAProxy waits for open connections.
-    stop_signal: SIGUSR1
-    stop_grace_period: 2s
+    stop_grace_period: 3s
     healthcheck:
       test: [CMD, wget, -qO, /dev/null, "http://127.0.0.1:8404/health"]
       interval: 10s

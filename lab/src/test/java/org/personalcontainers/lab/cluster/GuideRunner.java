@@ -46,6 +46,16 @@ record GuideRunner(List<String> pages, RealNode node, Map<String, String> answer
     node.shell("docker tag stefanprodan/podinfo:6.9.2 stefanprodan/podinfo:6.9.3");
   }
 
+  /** Loads the lab's HAProxy under the default tag of the haproxy stack. */
+  static void loadHaproxy(RealNode node) throws IOException {
+    ImageStore store = ImageStore.of(LabHome.fromEnvironment(), System.out::println);
+    node.load(store.archive("haproxy"));
+    String tag =
+        Files.readString(Path.of("../stacks/haproxy/stack.yml"))
+            .replaceFirst("(?s).*HAPROXY_VERSION: \\{default: ([^}]+)}.*", "$1");
+    node.shell("docker tag " + store.name("haproxy") + " haproxy:" + tag);
+  }
+
   /** Sets the lines that the editor inserts below {@code ingress:} in cluster.yml. */
   void setIngressEdit(String lines) {
     node.shell("cat > /root/lines <<'END'\n" + lines + "END");

@@ -26,16 +26,16 @@ class OneServerTest {
   private static final Map<String, String> ANSWERS =
       Map.of(
           "pcctl cluster edit", "y\n",
-          "pcctl stack deploy core", "\n",
           "pcctl stack deploy httpd", "two.example.org\n\n");
 
   private RealNode server;
   private GuideRunner guide;
 
   @BeforeAll
-  void bootstrap(RealLab lab) {
+  void bootstrap(RealLab lab) throws IOException {
     server = lab.node("pi1");
     GuideRunner.loadImages(server);
+    GuideRunner.loadHaproxy(server);
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.bootstrap();
