@@ -58,6 +58,7 @@ public final class HaproxyRouteParser {
           option(ROUTERS, "service", REFERENCE),
           option(ROUTERS, "middlewares", "|" + REFERENCE + "(?: *, *" + REFERENCE + ")*+"),
           option(ROUTERS, "tls(.certresolver|.domains\\[[0-9]+].(main|sans))?", ANY),
+          option(ROUTERS, "observability.(accesslogs|metrics|tracing)", FLAG),
           option(SERVICES, "loadbalancer.(server|healthcheck).port", PORT),
           option(SERVICES, "loadbalancer.(server|healthcheck).scheme", "http"),
           option(SERVICES, "loadbalancer.passhostheader", "true"),

@@ -47,8 +47,8 @@ public record SpecStackSettings(
       ClusterSpec spec, SortedMap<StackName, DesiredStack> desired) {
     SortedSet<StackName> names = new TreeSet<>(spec.stacks().keySet());
     if (spec.ingress().domain().isPresent()
-        && desired.get(StackCatalogue.INGRESS_STACK) instanceof DesiredStack.Running) {
-      names.add(StackCatalogue.INGRESS_STACK);
+        && desired.get(StackCatalogue.CORE_STACK) instanceof DesiredStack.Running) {
+      names.add(StackCatalogue.CORE_STACK);
     }
     return names;
   }
@@ -59,7 +59,7 @@ public record SpecStackSettings(
    */
   public static SpecStackSettings of(ClusterSpec spec, StackName stack) {
     SortedMap<SettingName, String> settings = new TreeMap<>();
-    if (stack.equals(StackCatalogue.INGRESS_STACK)) {
+    if (stack.equals(StackCatalogue.CORE_STACK)) {
       spec.ingress().domain().ifPresent(domain -> settings.put(DOMAIN, domain.value()));
     }
     Optional.ofNullable(spec.stacks().get(stack))
@@ -85,7 +85,7 @@ public record SpecStackSettings(
     SpecStackSettings listed = of(spec, stack);
     VariableValues explicit = VariableValues.merge(listed.values(), supplied);
     SortedMap<VariableName, String> variables = ingressVariables(spec, stack, file);
-    if (stack.equals(StackCatalogue.INGRESS_STACK)
+    if (stack.equals(StackCatalogue.CORE_STACK)
         && desired.get(StackCatalogue.TRACING_STACK) instanceof DesiredStack.Running) {
       variables.put(TRACING_URL, "http://tasks.tracing_jaeger:4318/v1/traces");
     }
@@ -117,7 +117,7 @@ public record SpecStackSettings(
               variables.put(INTERNAL_PORT, String.valueOf(internal.port()));
             });
     if (file.equals(stack.value())
-        && !stack.equals(StackCatalogue.INGRESS_STACK)
+        && !stack.equals(StackCatalogue.CORE_STACK)
         && StackCatalogue.declares(file, variable(DOMAIN))) {
       spec.ingress().domain().ifPresent(domain -> variables.put(variable(DOMAIN), domain.value()));
     }

@@ -11,12 +11,12 @@ import org.personalcontainers.core.spec.StackName;
 /** The built-in stacks, packaged from the stacks/ directory. */
 public final class StackCatalogue {
   /** The stack that runs Traefik. */
-  public static final StackName INGRESS_STACK = new StackName("core");
+  public static final StackName CORE_STACK = new StackName("core");
 
-  public static final StackName HAPROXY = new StackName("haproxy");
+  public static final StackName HAPROXY_STACK = new StackName("haproxy");
 
   /** The stacks that serve ports 80 and 443. Only one of them can run. */
-  public static final List<StackName> INGRESS_STACKS = List.of(INGRESS_STACK, HAPROXY);
+  public static final List<StackName> INGRESS_STACKS = List.of(CORE_STACK, HAPROXY_STACK);
 
   /** The stack to which Traefik sends traces while it is deployed. */
   public static final StackName TRACING_STACK = new StackName("tracing");

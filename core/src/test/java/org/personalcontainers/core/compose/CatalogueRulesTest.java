@@ -3,6 +3,7 @@ package org.personalcontainers.core.compose;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -84,6 +85,23 @@ class CatalogueRulesTest {
     }
     RenderResult rendered = ComposeYaml.render(parsed.file(), new StackName(name), files);
     assertInstanceOf(RenderResult.Ready.class, rendered, rendered::toString);
+  }
+
+  @ParameterizedTest
+  @MethodSource("stacks")
+  void haproxySupportsEveryRoute(String name) {
+    Map<String, String> values = new TreeMap<>();
+    for (StackSetting setting : ComposeYaml.settings(text(name), VariableValues.NONE)) {
+      values.put(setting.name() + "_BCRYPT", "$2y$08$" + "a".repeat(53));
+      if (setting.kind() == StackSetting.Kind.DOMAIN) {
+        values.put(setting.name().value(), "example.org");
+      }
+    }
+    ComposeParseResult result = ComposeYaml.parse(name, text(name), VariableValues.plain(values));
+    assertInstanceOf(ComposeParseResult.Parsed.class, result).file().services().values().stream()
+        .map(service -> service.metadata().deployLabels())
+        .filter(labels -> "true".equals(labels.get("traefik.enable")))
+        .forEach(labels -> assertNotEquals(List.of(), HaproxyRouteParser.parse(labels)));
   }
 
   @ParameterizedTest

@@ -117,8 +117,8 @@ public record SpecStackDeployer(
   }
 
   private static List<StackName> runningIngress(ClusterState state) {
-    return state.stacks().get(StackCatalogue.INGRESS_STACK) instanceof DesiredStack.Running
-        ? List.of(StackCatalogue.INGRESS_STACK)
+    return state.stacks().get(StackCatalogue.CORE_STACK) instanceof DesiredStack.Running
+        ? List.of(StackCatalogue.CORE_STACK)
         : List.of();
   }
 
@@ -170,7 +170,7 @@ public record SpecStackDeployer(
   private static boolean hasChangedIngressDomain(
       StackName name, ClusterSpec before, ClusterState state) {
     Optional<DomainName> domain = state.spec().ingress().domain();
-    return name.equals(StackCatalogue.INGRESS_STACK)
+    return name.equals(StackCatalogue.CORE_STACK)
         && state.stacks().get(name) instanceof DesiredStack.Running
         && domain.isPresent()
         && !domain.equals(before.ingress().domain());

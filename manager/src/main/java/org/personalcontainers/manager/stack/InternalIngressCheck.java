@@ -93,9 +93,7 @@ public record InternalIngressCheck(IngressSpec ingress) {
       String source = StackCatalogue.NAMES.contains(revision.file()) ? revision.file() : "FILE";
       return Optional.of(
           "the ingress section of cluster.yml has changed since it was deployed"
-              + (name.equals(StackCatalogue.INGRESS_STACK)
-                  ? ", or tracing was turned on or off"
-                  : "")
+              + (name.equals(StackCatalogue.CORE_STACK) ? ", or tracing was turned on or off" : "")
               + "; run: pcctl stack deploy "
               + (source.equals(name.value()) ? source : source + " --name " + name));
     }

@@ -113,11 +113,11 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   /** A deployment of HAProxy itself affects all running stacks. */
   private List<String> haproxyWarnings(StackRevision revision) {
     SortedMap<StackName, RenderedStack> affected = new TreeMap<>();
-    if (name.equals(StackCatalogue.HAPROXY)) {
+    if (name.equals(StackCatalogue.HAPROXY_STACK)) {
       affected.putAll(
           new TraefikNameCheck(context.state(), StackRepository.of(context), name, List.of())
               .others());
-    } else if (context.state().stacks().get(StackCatalogue.HAPROXY)
+    } else if (context.state().stacks().get(StackCatalogue.HAPROXY_STACK)
         instanceof DesiredStack.Running) {
       affected.put(name, revision.stack());
     }
