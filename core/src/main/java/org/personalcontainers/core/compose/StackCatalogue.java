@@ -29,6 +29,7 @@ public final class StackCatalogue {
           "httpd",
           "influxdb",
           "logging",
+          "monitoring",
           "netdata",
           "postgres",
           "registry",
