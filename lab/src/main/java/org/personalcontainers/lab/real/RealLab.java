@@ -57,7 +57,9 @@ public final class RealLab implements AutoCloseable {
       register();
       image.ensureBuilt(progress);
       docker.ifPresent(directory::save);
-      baseImage = nodeDisk();
+      boolean hasNodes =
+          nodes > 0 || directory.nodes().stream().anyMatch(slot -> slot.kind() == NodeKind.NODE);
+      baseImage = hasNodes ? nodeDisk() : image.plain();
       network().create();
     }
     layout.assignSlots(directory);
