@@ -24,7 +24,7 @@ x-settings:
   CADVISOR_VERSION: {default: v0.60.5}
   GRAFANA_VERSION: {default: 12.4.11}
 x-notes: |
-  Log in as "admin" with ADMIN_PASSWORD. The first metrics appear within two minutes.
+  Log in as "admin". To show the password, run: pcctl stack password ${PCCTL_STACK:-monitoring}
   To receive alerts, set ALERT_WEBHOOK_URL or ALERT_EMAIL. See docs/guides/monitoring.md.
 services:
   prometheus:
@@ -34,7 +34,7 @@ services:
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${RETENTION}
       - --storage.tsdb.retention.size=${RETENTION_SIZE}
-      - --web.external-url=https://prometheus.${DOMAIN}
+      - --web.external-url=https://prometheus.${DOMAIN}${PCCTL_INTERNAL_PORT:+:${PCCTL_INTERNAL_PORT}}
     # Makes the agent on this node write the targets and a client certificate to the directory below.
     labels: {org.personalcontainers.prometheus: "true"}
     volumes:
@@ -85,11 +85,20 @@ services:
       - --path.procfs=/host/proc
       - --path.sysfs=/host/sys
       - --collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|var/lib/(docker|containerd)/.+)($$|/)
-      # These would report the container's network. cAdvisor reports the node's traffic instead.
-      - --no-collector.netdev
-      - --no-collector.netclass
-      - --no-collector.netstat
-      - --no-collector.sockstat
+      # The network collectors would see only the container. cAdvisor reports the node's traffic.
+      - --collector.disable-defaults
+      - --collector.cpu
+      - --collector.diskstats
+      - --collector.filesystem
+      - --collector.hwmon
+      - --collector.loadavg
+      - --collector.meminfo
+      - --collector.pressure
+      - --collector.stat
+      - --collector.thermal_zone
+      - --collector.time
+      - --collector.uname
+      - --collector.vmstat
       - --web.disable-exporter-metrics
     volumes: ["/:/host:ro"]
     networks: [metrics]
@@ -114,6 +123,7 @@ services:
     volumes:
       - /:/rootfs:ro
       - /sys:/sys:ro
+      - /etc/machine-id:/etc/machine-id:ro
       - /run/docker.sock:/var/run/docker.sock:ro
       - /run/containerd:/run/containerd:ro
     networks: [metrics]
@@ -130,7 +140,7 @@ services:
     environment:
       GF_SECURITY_ADMIN_PASSWORD__FILE: /run/secrets/admin_password
       GF_SECURITY_COOKIE_SECURE: "true"
-      GF_SERVER_ROOT_URL: https://grafana.${DOMAIN}
+      GF_SERVER_ROOT_URL: https://grafana.${DOMAIN}${PCCTL_INTERNAL_PORT:+:${PCCTL_INTERNAL_PORT}}
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/nodes.json
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       # Grafana would serve /metrics without a login.

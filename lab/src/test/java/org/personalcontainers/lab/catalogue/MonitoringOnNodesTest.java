@@ -45,7 +45,7 @@ class MonitoringOnNodesTest {
       "/var/lib/personal-containers/agent/prometheus/identity.pem";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Lab nodes have no sensors, no memory or I/O controller, and here no ACME certificate. */
+  /** Lab nodes have no sensors, no I/O controller, and here no ACME certificate. */
   private static final Set<String> PANELS_WITHOUT_DATA =
       Set.of(
           "Nodes: Temperature",
@@ -94,6 +94,10 @@ class MonitoringOnNodesTest {
         "GRAFANA=no",
         "SCRAPE_INTERVAL=15s",
         "ALERT_WEBHOOK_URL=" + webhook,
+        "ALERT_EMAIL=me@lab.test",
+        "SMTP_SERVER=127.0.0.1:587",
+        "SMTP_USER=me",
+        "SMTP_PASSWORD=a'b\"c: #d",
         "HEARTBEAT_URL=" + webhook,
         "REMOTE_WRITE_URL=http://tasks.scraped_httpbin:8080/basic-auth/123456/remoteToken",
         "REMOTE_WRITE_USER=123456",
