@@ -21,6 +21,7 @@ import org.personalcontainers.agent.join.MembershipState;
 import org.personalcontainers.agent.join.MembershipStore;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
@@ -48,6 +49,9 @@ final class AgentStateSamplesTest {
     assertTrue(TlsIdentity.load(SAMPLES).orElseThrow().member().isPresent());
     byte[] bundle = Files.readAllBytes(SAMPLES.resolve("ingress.json"));
     assertEquals(1, JsonCodec.stored(CertificateBundle.class).read(bundle).certificates().size());
+    byte[] internal = Files.readAllBytes(SAMPLES.resolve("internal-ingress.json"));
+    assertEquals(
+        "10.12.0.1 port 8443", JsonCodec.stored(InternalIngress.class).read(internal).toString());
   }
 
   @Test
@@ -62,9 +66,19 @@ final class AgentStateSamplesTest {
       }
     }
     // Their files are not parsed, or are written by the operator.
-    writers.removeAll(Set.of("ClonedDiskCheck", "IncompleteSwarmInitDetector", "JoinFileLoader"));
+    writers.removeAll(
+        Set.of(
+            "ClonedDiskCheck",
+            "HaproxyConfigEndpoint",
+            "IncompleteSwarmInitDetector",
+            "JoinFileLoader"));
     assertEquals(
-        Set.of("FileFenceStore", "MembershipStore", "RevokedKeysFile", "TraefikConfigWriter"),
+        Set.of(
+            "FileFenceStore",
+            "InternalIngressForwarder",
+            "MembershipStore",
+            "RevokedKeysFile",
+            "TraefikConfigWriter"),
         writers,
         "add a sample to " + SAMPLES + " and read it in this test");
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.manager.api.StackApiFixture;
@@ -48,6 +49,20 @@ class InternalIngressSpecTest {
     fixture.applySpec("");
     assertEntryPoint("websecure");
     assertEquals(1, fixture.storedRevisions("other").size());
+  }
+
+  @Test
+  void catalogueStacksFollowDomainAndEntryPoint() throws IOException, InterruptedException {
+    List<String> names = List.of("logging", "monitoring", "netdata", "tracing", "verdaccio");
+    String stacks = "stacks: {" + String.join(": {}, ", names) + ": {}}\n";
+    fixture.applySpec(stacks + "ingress: {domain: old.example.org}\n");
+    fixture.applySpec(
+        stacks + "ingress: {domain: new.example.org, internal: {address: 10.12.0.1}}\n");
+    for (String name : names) {
+      String newest = fixture.storedRevisions(name).getFirst();
+      assertTrue(newest.contains(".new.example.org"), newest);
+      assertFalse(newest.contains("websecure"), newest);
+    }
   }
 
   @Test
