@@ -55,8 +55,7 @@ managers: [pi1, pi2, pi3]
 # Type: mapping; names use lower-case letters, digits, - and _. Default: only proxy_traefik.
 networks:
   proxy_traefik:
-    # overlay spans all nodes. macvlan gives each container an address on the LAN, reachable from
-    # every host except the node that runs the container.
+    # overlay spans all nodes. macvlan gives each container an address on the LAN.
     # Type: overlay or macvlan. Default: overlay.
     driver: overlay
 
@@ -95,6 +94,11 @@ networks:
     # range of 1 to 4 addresses, so allow 4 for every node that you might add.
     # Type: subnet. Required for macvlan.
     pool: 192.168.1.208/28
+
+    # Macvlan only: fixed addresses for stacks such as pihole. Each must be inside the subnet, and
+    # outside the pool and the router's DHCP range. Stacks read pihole1 as ${PCCTL_ADDRESS_PIHOLE1}.
+    # Type: mapping from names to IP addresses. Default: none.
+    addresses: {pihole1: 192.168.1.53, pihole2: 192.168.1.54}
 
 # Restricts the internal ports (swarm, GlusterFS, Personal Containers) with a separate nftables
 # table. With false, anyone who can reach a node can access its volumes, so disable the firewall

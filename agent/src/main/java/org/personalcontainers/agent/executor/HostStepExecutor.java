@@ -30,6 +30,11 @@ final class HostStepExecutor {
           StepResults.done();
       case HostStep.WriteFirewall write -> StepResults.from(host.writeFirewall(write.nodes()));
       case HostStep.RemoveFirewall remove -> StepResults.from(host.removeFirewall());
+      case HostStep.WriteMacvlanRoutes write
+          when status.macvlanRoutes().equals(Optional.of(write.destinations())) ->
+          StepResults.done();
+      case HostStep.WriteMacvlanRoutes write ->
+          StepResults.from(host.writeMacvlanRoutes(write.routes()));
       case HostStep.ConfigureGlusterd configure -> configureGlusterd(status);
       case HostStep.InstallCertificates install
           when status.certificates().equals(Optional.of(install.content())) ->

@@ -14,12 +14,10 @@ import org.personalcontainers.core.spec.Subnet;
 
 /** Lists the machine's current IP addresses. */
 final class HostAddresses {
-  /**
-   * Interfaces that Docker creates and removes with containers. They are not reachable from
-   * outside.
-   */
+  /** Interfaces that exist only for containers. They are not reachable from outside. */
   private static final Pattern CONTAINER_INTERFACES =
-      Pattern.compile("docker.*|br-[0-9a-f]{12}|veth.*|vx-.*");
+      Pattern.compile(
+          "docker.*|br-[0-9a-f]{12}|veth.*|vx-.*|" + MacvlanHostInterfaces.PREFIX + ".*");
 
   private HostAddresses() {}
 

@@ -26,6 +26,7 @@ import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.step.MacvlanRoute;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Implements the host port for Linux with systemd and nftables. */
@@ -39,6 +40,7 @@ public final class LinuxHost implements HostSystem {
   private final HostsFile hosts;
   private final CloudInitConfig cloudInit;
   private final NftablesFirewall firewall;
+  private final MacvlanHostInterfaces macvlan;
   private final GlusterdUnitConfigurer glusterd;
   private final DockerGidConfigurer group;
   private final BrickDirectories bricks;
@@ -61,6 +63,7 @@ public final class LinuxHost implements HostSystem {
     this.cloudInit = new CloudInitConfig(files);
     this.hosts = new HostsFile(files, "/etc/hosts");
     this.firewall = new NftablesFirewall(files, runner);
+    this.macvlan = new MacvlanHostInterfaces(files, runner);
     this.glusterd = new GlusterdUnitConfigurer(files, runner);
     this.group = new DockerGidConfigurer(files, runner);
     this.bricks = new BrickDirectories(files, runner);
@@ -143,7 +146,8 @@ public final class LinuxHost implements HostSystem {
                 group.observe(),
                 toFact(mounts::missingBootMounts),
                 ingress.observe(),
-                internalIngress.observe()));
+                internalIngress.observe(),
+                Optional.of(macvlan.observe())));
   }
 
   @Override
@@ -179,6 +183,11 @@ public final class LinuxHost implements HostSystem {
   @Override
   public DaemonResult removeFirewall() {
     return apply(firewallFact, firewall::remove);
+  }
+
+  @Override
+  public DaemonResult writeMacvlanRoutes(List<MacvlanRoute> routes) {
+    return apply(() -> macvlan.replace(routes));
   }
 
   @Override

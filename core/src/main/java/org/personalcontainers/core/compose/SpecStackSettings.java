@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.InternalIngress;
+import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.SettingName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -19,7 +20,7 @@ import org.personalcontainers.core.spec.StoredDefault;
  * The settings that cluster.yml specifies for a stack. The setting {@code traefik_version} becomes
  * the variable {@code $TRAEFIK_VERSION}.
  *
- * @param variables the values from the ingress section that the stack's file uses
+ * @param variables the values from other sections that the stack's file uses
  */
 public record SpecStackSettings(
     SortedMap<SettingName, String> settings,
@@ -28,6 +29,7 @@ public record SpecStackSettings(
   private static final VariableName INTERNAL_ADDRESS = new VariableName("PCCTL_INTERNAL_ADDRESS");
   private static final VariableName ADMIN_ENTRY_POINT = new VariableName("PCCTL_ADMIN_ENTRYPOINT");
   private static final VariableName TRACING_URL = new VariableName("PCCTL_TRACING_URL");
+  public static final String ADDRESS_PREFIX = "PCCTL_ADDRESS_";
   private static final SettingName DOMAIN = new SettingName("domain");
 
   public SpecStackSettings {
@@ -70,7 +72,7 @@ public record SpecStackSettings(
 
   /**
    * Also returns the variables that the file uses and that have no other value: the {@link
-   * #ingressVariables}, and for the ingress stack the URL of the tracing stack.
+   * #clusterVariables}, and for the ingress stack the URL of the tracing stack.
    *
    * @param file the name of the compose file, which for a catalogue stack is its name
    * @param supplied the user's values
@@ -84,7 +86,7 @@ public record SpecStackSettings(
       VariableValues supplied) {
     SpecStackSettings listed = of(spec, stack);
     VariableValues explicit = VariableValues.merge(listed.values(), supplied);
-    SortedMap<VariableName, String> variables = ingressVariables(spec, stack, file);
+    SortedMap<VariableName, String> variables = clusterVariables(spec, stack, file);
     if (stack.equals(StackCatalogue.CORE_STACK)
         && desired.get(StackCatalogue.TRACING_STACK) instanceof DesiredStack.Running) {
       variables.put(TRACING_URL, "http://tasks.tracing_jaeger:4318/v1/traces");
@@ -97,17 +99,18 @@ public record SpecStackSettings(
 
   /** Returns the values that {@link #of} can supply to a file that is not known yet. */
   public static VariableValues defaults(ClusterSpec spec, StackName stack) {
-    return new SpecStackSettings(new TreeMap<>(), ingressVariables(spec, stack, stack.value()))
+    return new SpecStackSettings(new TreeMap<>(), clusterVariables(spec, stack, stack.value()))
         .values();
   }
 
   /**
-   * Describes the internal entry point. A catalogue stack also gets the ingress domain, unless it
-   * is deployed under another name: two instances cannot share their host names.
+   * Describes the internal entry point and the fixed LAN addresses. A catalogue stack also gets the
+   * ingress domain, unless it is deployed under another name: two instances cannot share their host
+   * names.
    */
-  private static SortedMap<VariableName, String> ingressVariables(
+  private static SortedMap<VariableName, String> clusterVariables(
       ClusterSpec spec, StackName stack, String file) {
-    SortedMap<VariableName, String> variables = new TreeMap<>();
+    SortedMap<VariableName, String> variables = addressVariables(spec);
     spec.ingress()
         .internal()
         .ifPresent(
@@ -120,6 +123,21 @@ public record SpecStackSettings(
         && !stack.equals(StackCatalogue.CORE_STACK)
         && StackCatalogue.declares(file, variable(DOMAIN))) {
       spec.ingress().domain().ifPresent(domain -> variables.put(variable(DOMAIN), domain.value()));
+    }
+    return variables;
+  }
+
+  /** Returns each fixed address of the macvlan networks, and the name of its network. */
+  public static SortedMap<VariableName, String> addressVariables(ClusterSpec spec) {
+    SortedMap<VariableName, String> variables = new TreeMap<>();
+    for (NetworkSpec network : spec.networks().values()) {
+      if (network instanceof NetworkSpec.Macvlan macvlan) {
+        for (var fixed : macvlan.addresses().entrySet()) {
+          VariableName name = variable(fixed.getKey());
+          variables.put(new VariableName(ADDRESS_PREFIX + name), fixed.getValue().value());
+          variables.put(new VariableName("PCCTL_NETWORK_" + name), macvlan.name().value());
+        }
+      }
     }
     return variables;
   }

@@ -31,11 +31,13 @@ public final class StackCatalogue {
           "logging",
           "monitoring",
           "netdata",
+          "pihole",
           "postgres",
           "registry",
           "tracing",
           "verdaccio",
-          "whoami");
+          "whoami",
+          "wireguard");
 
   private StackCatalogue() {}
 

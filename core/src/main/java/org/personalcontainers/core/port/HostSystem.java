@@ -18,6 +18,7 @@ import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.step.MacvlanRoute;
 
 /**
  * A node's operating system. Every call blocks for a bounded time. System failures are reported in
@@ -43,6 +44,9 @@ public interface HostSystem {
 
   /** Removes only the managed firewall table, now and for future boots. */
   DaemonResult removeFirewall();
+
+  /** Replaces the routes to macvlan containers, until the node shuts down. */
+  DaemonResult writeMacvlanRoutes(List<MacvlanRoute> routes);
 
   DaemonResult configureGlusterd();
 

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.spec;
 
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** The desired state of a network. */
 public sealed interface NetworkSpec {
@@ -13,10 +14,21 @@ public sealed interface NetworkSpec {
 
   /**
    * A network that gives containers their own LAN addresses. Each node gets a range of the pool.
+   *
+   * @param addresses fixed addresses outside the pool, which containers assign to themselves
    */
   record Macvlan(
-      NetworkName name, Subnet subnet, IpAddress gateway, InterfaceName parent, Subnet pool)
-      implements NetworkSpec {}
+      NetworkName name,
+      Subnet subnet,
+      IpAddress gateway,
+      InterfaceName parent,
+      Subnet pool,
+      @StoredDefault("{}") SortedMap<SettingName, IpAddress> addresses)
+      implements NetworkSpec {
+    public Macvlan {
+      addresses = SortedCopies.copy(addresses);
+    }
+  }
 
   /** Whether an overlay's traffic between nodes is encrypted. */
   enum Encryption {

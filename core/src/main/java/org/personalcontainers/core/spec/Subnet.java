@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** An address range, such as 192.168.1.0/24. The host bits of the base address are zero. */
-public record Subnet(IpAddress base, int prefix) {
+public record Subnet(IpAddress base, int prefix) implements Comparable<Subnet> {
   /** Caps the number of subranges, which would overflow for a large IPv6 range. */
   private static final int MAX_SUBRANGE_BITS = 30;
 
@@ -107,6 +107,11 @@ public record Subnet(IpAddress base, int prefix) {
     int length = Math.min(wide.length, exact.length);
     System.arraycopy(wide, wide.length - length, exact, exact.length - length, length);
     return IpAddress.of(exact);
+  }
+
+  @Override
+  public int compareTo(Subnet other) {
+    return toString().compareTo(other.toString());
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.Subnet;
 
 /**
  * The observed state of a node's operating system.
@@ -23,6 +24,8 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param unmounted mount points that are configured to mount at boot but are not mounted
  * @param certificates the hash of the installed certificate bundle; empty if none is installed
  * @param internalIngress empty if the agent is not configured to forward the internal entry point
+ * @param macvlanRoutes the destinations of the routes to macvlan containers; empty if the agent
+ *     does not report them
  */
 public record HostStatus(
     SortedMap<NodeName, IpAddress> hosts,
@@ -31,11 +34,13 @@ public record HostStatus(
     Optional<GroupId> dockerGid,
     Fact<SortedSet<HostPath>> unmounted,
     Optional<ContentHash> certificates,
-    Optional<InternalIngressStatus> internalIngress) {
+    Optional<InternalIngressStatus> internalIngress,
+    Optional<SortedSet<Subnet>> macvlanRoutes) {
   public HostStatus {
     hosts = SortedCopies.copy(hosts);
     firewall = firewall.map(SortedCopies::copy);
     unmounted = unmounted.map(SortedCopies::copy);
+    macvlanRoutes = macvlanRoutes.map(SortedCopies::copy);
   }
 
   /** Returns the mount point of the unmounted disk that the path is on, if any. */
@@ -64,6 +69,7 @@ public record HostStatus(
             Optional.empty(),
             Fact.known(new TreeSet<>()),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -81,6 +87,7 @@ public record HostStatus(
     private Fact<SortedSet<HostPath>> unmounted;
     private Optional<ContentHash> certificates;
     private Optional<InternalIngressStatus> internalIngress;
+    private Optional<SortedSet<Subnet>> macvlanRoutes;
 
     private Builder(HostStatus from) {
       hosts = from.hosts;
@@ -90,6 +97,7 @@ public record HostStatus(
       unmounted = from.unmounted;
       certificates = from.certificates;
       internalIngress = from.internalIngress;
+      macvlanRoutes = from.macvlanRoutes;
     }
 
     public Builder hosts(SortedMap<NodeName, IpAddress> value) {
@@ -127,9 +135,21 @@ public record HostStatus(
       return this;
     }
 
+    public Builder macvlanRoutes(Optional<SortedSet<Subnet>> value) {
+      macvlanRoutes = value;
+      return this;
+    }
+
     public HostStatus build() {
       return new HostStatus(
-          hosts, firewall, glusterd, dockerGid, unmounted, certificates, internalIngress);
+          hosts,
+          firewall,
+          glusterd,
+          dockerGid,
+          unmounted,
+          certificates,
+          internalIngress,
+          macvlanRoutes);
     }
   }
 }

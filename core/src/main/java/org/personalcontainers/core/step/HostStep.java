@@ -1,5 +1,6 @@
 package org.personalcontainers.core.step;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -9,6 +10,7 @@ import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
@@ -74,6 +76,34 @@ public sealed interface HostStep extends NodeStep {
     @Override
     public void predict(PredictedState state) {
       state.updateHost(node, host -> host.firewall(Optional.empty()));
+    }
+  }
+
+  /** Replaces the node's routes to macvlan containers. They last until the node shuts down. */
+  record WriteMacvlanRoutes(NodeName node, List<MacvlanRoute> routes) implements HostStep {
+    public WriteMacvlanRoutes {
+      routes = List.copyOf(routes);
+    }
+
+    public SortedSet<Subnet> destinations() {
+      return SortedCopies.copy(routes.stream().map(MacvlanRoute::destination).toList());
+    }
+
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.of(StepLock.Kind.ROUTES));
+    }
+
+    @Override
+    public String action() {
+      return routes.isEmpty()
+          ? "remove the routes to macvlan containers"
+          : "add routes to macvlan containers";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(node, host -> host.macvlanRoutes(Optional.of(destinations())));
     }
   }
 

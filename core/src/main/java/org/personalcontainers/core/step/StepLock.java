@@ -18,6 +18,7 @@ public record StepLock(Kind kind, String subject) {
   public enum Kind {
     HOSTS(Scope.NODE),
     FIREWALL(Scope.NODE),
+    ROUTES(Scope.NODE),
     /** A node's group database. */
     GROUP(Scope.NODE),
     /** A node's Docker daemon and its swarm membership. */

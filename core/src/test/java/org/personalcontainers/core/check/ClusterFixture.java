@@ -220,7 +220,8 @@ final class ClusterFixture {
             Subnet.parse("192.168.1.0/24"),
             new IpAddress("192.168.1.1"),
             new InterfaceName("eth0"),
-            POOL));
+            POOL,
+            new TreeMap<>()));
     return networks;
   }
 

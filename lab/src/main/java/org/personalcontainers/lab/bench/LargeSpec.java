@@ -76,7 +76,8 @@ final class LargeSpec {
         Subnet.parse("10.64.0.0/10"),
         new IpAddress("10.127.255.254"),
         new InterfaceName("eth0"),
-        POOL);
+        POOL,
+        new TreeMap<>());
   }
 
   private static SortedMap<NetworkName, NetworkSpec> networks() {

@@ -15,7 +15,7 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
 
   static ImageCatalogue standard() {
     return new ImageCatalogue(
-        Stream.of(ImageRecipes.ALL, TelemetryImages.ALL, MonitoringImages.ALL)
+        Stream.of(ImageRecipes.ALL, TelemetryImages.ALL, MonitoringImages.ALL, NetworkImages.ALL)
             .flatMap(List::stream)
             .toList(),
         ImageRecipes.UNAVAILABLE);

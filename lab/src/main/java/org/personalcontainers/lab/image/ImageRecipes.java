@@ -36,6 +36,7 @@ final class ImageRecipes {
               "not available from any package registry; use stefanprodan/podinfo or"
                   + " mccutchen/go-httpbin as an HTTP server"),
           new UnavailableImage("portainer/portainer-ce", "not available from any package registry"),
+          new UnavailableImage("pihole/pihole", "not available from any package registry"),
           new UnavailableImage("portainer/agent", "not available from any package registry"),
           new UnavailableImage(
               "grafana/grafana",

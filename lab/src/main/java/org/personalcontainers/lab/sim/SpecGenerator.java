@@ -118,7 +118,8 @@ final class SpecGenerator {
         Subnet.parse("192.168.1.0/24"),
         new IpAddress("192.168.1.1"),
         new InterfaceName("eth0"),
-        Subnet.parse("192.168.1.192/26"));
+        Subnet.parse("192.168.1.192/26"),
+        new TreeMap<>());
   }
 
   private StorageSpec storage(int size) {

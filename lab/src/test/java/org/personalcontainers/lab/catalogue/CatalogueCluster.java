@@ -56,6 +56,15 @@ record CatalogueCluster(RealLab lab) {
     }
   }
 
+  /** Adds lines to a top-level section of cluster.yml. */
+  void addToSpec(String section, String lines) {
+    String heading = "\n" + section + ":\n";
+    String spec = pcctl("cluster", "show", "--output", "yaml");
+    assertTrue(spec.contains(heading), spec);
+    String script = "printf '%s' \"$1\" | pcctl cluster apply --yes --file -";
+    first().output("sh", "-c", script, "sh", spec.replace(heading, heading + lines.indent(2)));
+  }
+
   /** Deploys a catalogue stack with settings such as DOMAIN=lab.test, and returns the output. */
   String deploy(String stack, String... settings) {
     return pcctl(

@@ -18,6 +18,7 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IngressSpec;
+import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -32,6 +33,7 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.step.MacvlanRoute;
 
 /** The behavior that the simulated and the real host share. */
 abstract class HostContract extends PortContract {
@@ -65,7 +67,11 @@ abstract class HostContract extends PortContract {
     NodePorts node = nodes().fresh(1).getFirst();
     HostStatus status = awaitKnown(node.host()::status);
     assertEquals(
-        HostStatus.builder().glusterd(status.glusterd()).dockerGid(status.dockerGid()).build(),
+        HostStatus.builder()
+            .glusterd(status.glusterd())
+            .dockerGid(status.dockerGid())
+            .macvlanRoutes(Optional.of(new TreeSet<>()))
+            .build(),
         status);
     assertTrue(dockerGid(node).isPresent());
     assertTrue(awaitKnown(node.host()::bricks).isEmpty());
@@ -108,6 +114,7 @@ abstract class HostContract extends PortContract {
             .firewall(Optional.of(nodes))
             .glusterd(HostStatus.GlusterdUnit.CONFIGURED)
             .dockerGid(dockerGid(node))
+            .macvlanRoutes(Optional.of(new TreeSet<>()))
             .build();
     assertEquals(expected, awaitKnown(node.host()::status));
     nodes().powerOff(node);
@@ -126,6 +133,20 @@ abstract class HostContract extends PortContract {
         awaitKnown(node.host()::status).internalIngress());
     assertDone(() -> node.host().configureInternalIngress(Optional.empty()));
     assertEquals(Optional.empty(), awaitKnown(node.host()::status).internalIngress());
+  }
+
+  @Test
+  void replacesMacvlanRoutesAndLosesThemInPowerCut() {
+    NodePorts node = nodes().fresh(1).getFirst();
+    for (String destination : List.of("192.168.77.208/28", "192.168.77.53/32")) {
+      Subnet subnet = Subnet.parse(destination);
+      var route = new MacvlanRoute(subnet, new InterfaceName("eth0"), node.address());
+      assertDone(() -> node.host().writeMacvlanRoutes(List.of(route)));
+      assertEquals(Optional.of(Set.of(subnet)), awaitKnown(node.host()::status).macvlanRoutes());
+    }
+    nodes().powerOff(node);
+    nodes().boot(node);
+    assertEquals(Optional.of(Set.of()), awaitKnown(node.host()::status).macvlanRoutes());
   }
 
   @Test

@@ -28,6 +28,7 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.step.MacvlanRoute;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealNode;
 
@@ -59,6 +60,11 @@ final class ShellHost implements HostSystem {
             .map(entry -> entry.getValue().value() + " " + entry.getKey() + " # contract\\n")
             .collect(Collectors.joining());
     return run("printf '" + lines + "' >> /etc/hosts; sync /etc/hosts");
+  }
+
+  @Override
+  public DaemonResult writeMacvlanRoutes(List<MacvlanRoute> routes) {
+    throw unsupported();
   }
 
   @Override

@@ -24,6 +24,7 @@ public final class Planner {
           new SwarmNodePlanner(),
           new OverlayNetworkPlanner(),
           new MacvlanPlanner(),
+          new MacvlanRoutePlanner(),
           new IngressCertificatePlanner(),
           new StackPlanner(),
           new GlusterPlanner(),

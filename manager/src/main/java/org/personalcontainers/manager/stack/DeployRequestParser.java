@@ -90,6 +90,7 @@ public record DeployRequestParser(
       case ComposeParseResult.Invalid(List<FileProblem> problems) ->
           throw ApiException.invalidStack(problems);
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
+        new FixedAddressCheck(spec, placement.input()).validate(request.text(), file);
         VolumePlacement.Placed placed = placement.place(name, file);
         yield new Parsed(
             render(

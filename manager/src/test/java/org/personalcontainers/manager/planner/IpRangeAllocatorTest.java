@@ -30,7 +30,8 @@ class IpRangeAllocatorTest {
         Subnet.parse("192.168.0.0/16"),
         new IpAddress("192.168.0.1"),
         new InterfaceName("eth0"),
-        Subnet.parse(pool));
+        Subnet.parse(pool),
+        new TreeMap<>());
   }
 
   /** Returns a cluster of this size whose first nodes already have these ranges. */

@@ -40,7 +40,8 @@ class MacvlanParentCheckTest {
         Subnet.parse("192.168.1.0/24"),
         new IpAddress("192.168.1.1"),
         new InterfaceName(parent),
-        Subnet.parse("192.168.1.208/28"));
+        Subnet.parse("192.168.1.208/28"),
+        new TreeMap<>());
   }
 
   @Test

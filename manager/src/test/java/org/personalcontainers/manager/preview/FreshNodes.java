@@ -85,7 +85,8 @@ public final class FreshNodes {
             Subnet.parse("192.168.1.0/24"),
             new IpAddress("192.168.1.1"),
             new InterfaceName("eth0"),
-            Subnet.parse("192.168.1.208/28")));
+            Subnet.parse("192.168.1.208/28"),
+            new TreeMap<>()));
     return networks;
   }
 

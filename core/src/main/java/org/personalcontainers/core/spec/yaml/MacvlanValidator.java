@@ -1,6 +1,8 @@
 package org.personalcontainers.core.spec.yaml;
 
 import java.math.BigInteger;
+import java.util.Collections;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.Subnet;
@@ -26,6 +28,37 @@ final class MacvlanValidator {
     network.subnet().ifPresent(subnet -> validate(network, subnet));
     network.pool().ifPresent(pool -> checkPool(network, pool));
     network.gateway().ifPresent(gateway -> checkGateway(network, gateway));
+    network
+        .addresses()
+        .forEach(
+            (name, address) ->
+                addressProblem(network, address)
+                    .ifPresent(
+                        problem ->
+                            context.add(
+                                network.path().key("addresses").key(name.value()),
+                                address + " " + problem,
+                                "use a free address of the subnet, outside the pool and your"
+                                    + " router's DHCP range")));
+  }
+
+  private Optional<String> addressProblem(PartialNetworkSpec.Macvlan network, IpAddress address) {
+    if (network.subnet().filter(subnet -> !isHost(subnet, address)).isPresent()) {
+      return Optional.of("is not a host address in " + network.subnet().orElseThrow());
+    }
+    if (network.pool().filter(pool -> pool.contains(address)).isPresent()) {
+      return Optional.of("is in the pool, so Docker could assign it to another container");
+    }
+    if (network.gateway().equals(Optional.of(address))) {
+      return Optional.of("is the gateway");
+    }
+    if (Collections.frequency(network.addresses().values(), address) > 1) {
+      return Optional.of("is listed more than once");
+    }
+    return nodes.nodes().stream()
+        .filter(node -> node.address().equals(Optional.of(address)))
+        .findFirst()
+        .map(node -> "is the address of " + node.path());
   }
 
   private void validate(PartialNetworkSpec.Macvlan network, Subnet subnet) {

@@ -18,6 +18,7 @@ import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NetworkSpec.Encryption;
 import org.personalcontainers.core.spec.NetworkSpec.Macvlan;
 import org.personalcontainers.core.spec.NetworkSpec.Overlay;
+import org.personalcontainers.core.spec.SettingName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
@@ -65,10 +66,18 @@ final class NetworksParser {
               ScalarTypes.custom("192.168.1.208/28", Subnet::parse),
               only(Macvlan.class, Macvlan::pool))
           .required();
+  private static final ScalarType<IpAddress> ADDRESS =
+      ScalarTypes.custom("192.168.1.53", IpAddress::new);
+  private static final String ADDRESSES =
+      KEYS.optionalCollection(
+          "addresses",
+          ADDRESS.byName(),
+          only(Macvlan.class, Macvlan::addresses)
+              .andThen(addresses -> addresses.filter(all -> !all.isEmpty())));
 
   private static final List<String> OVERLAY_ONLY = List.of(ATTACHABLE.name(), ENCRYPTED.name());
   private static final List<String> MACVLAN_ONLY =
-      List.of(GATEWAY.name(), PARENT.name(), POOL.name());
+      List.of(GATEWAY.name(), PARENT.name(), POOL.name(), ADDRESSES);
   private static final int MAX_NETWORKS = 200;
 
   /** The networks that Docker creates itself. */
@@ -202,7 +211,26 @@ final class NetworksParser {
         fields.read(SUBNET.required().withExample("192.168.1.0/24")),
         fields.read(GATEWAY),
         fields.read(PARENT),
-        fields.read(POOL));
+        fields.read(POOL),
+        addresses(fields));
+  }
+
+  private SortedMap<SettingName, IpAddress> addresses(MappingReader network) {
+    SortedMap<SettingName, IpAddress> addresses = new TreeMap<>();
+    KeyPath path = network.path(ADDRESSES);
+    network
+        .mapping(ADDRESSES, "addresses: {pihole1: 192.168.1.53}")
+        .ifPresent(
+            mapping -> {
+              var fields =
+                  new MappingReader(context, path, mapping, List.copyOf(mapping.byKey().keySet()));
+              for (Entry entry : mapping.entries()) {
+                Optional<IpAddress> address = fields.read(new SpecKey<>(entry.key(), ADDRESS));
+                NamedEntries.key(context, path.key(entry.key()), entry, SettingName::new)
+                    .ifPresent(name -> address.ifPresent(value -> addresses.put(name, value)));
+              }
+            });
+    return addresses;
   }
 
   private void rejectOtherDriverKeys(

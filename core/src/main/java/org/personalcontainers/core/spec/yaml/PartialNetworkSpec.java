@@ -1,10 +1,12 @@
 package org.personalcontainers.core.spec.yaml;
 
 import java.util.Optional;
+import java.util.SortedMap;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
+import org.personalcontainers.core.spec.SettingName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.KeyPath;
 
@@ -36,7 +38,8 @@ sealed interface PartialNetworkSpec {
       Optional<Subnet> subnet,
       Optional<IpAddress> gateway,
       Optional<InterfaceName> parent,
-      Optional<Subnet> pool)
+      Optional<Subnet> pool,
+      SortedMap<SettingName, IpAddress> addresses)
       implements PartialNetworkSpec {
     @Override
     public NetworkSpec spec() {
@@ -45,7 +48,8 @@ sealed interface PartialNetworkSpec {
           subnet.orElseThrow(),
           gateway.orElseThrow(),
           parent.orElseThrow(),
-          pool.orElseThrow());
+          pool.orElseThrow(),
+          addresses);
     }
   }
 }

@@ -210,7 +210,8 @@ final class SpecArbitraries {
         Subnet.parse(lan + ".0/24"),
         new IpAddress(lan + ".1"),
         new InterfaceName("eth0." + number),
-        Subnet.parse(lan + ".208/28"));
+        Subnet.parse(lan + ".208/28"),
+        new TreeMap<>());
   }
 
   private static Arbitrary<StorageSpec> storage(List<NodeName> names) {

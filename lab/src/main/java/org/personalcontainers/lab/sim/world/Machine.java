@@ -89,6 +89,7 @@ public final class Machine {
     dockerd.kill();
     glusterd.kill();
     mounts.clear();
+    host.powerOff();
     world.changed();
   }
 

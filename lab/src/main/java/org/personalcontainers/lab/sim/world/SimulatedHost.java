@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BrickId;
@@ -27,6 +28,7 @@ import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MachineStatus.DiskUsage;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.step.MacvlanRoute;
 
 /** The host port of a simulated machine. */
 final class SimulatedHost implements HostSystem {
@@ -36,6 +38,7 @@ final class SimulatedHost implements HostSystem {
   private final CachedView<HostStatus> host;
   private final CachedView<SortedMap<HostPath, MountStatus>> mounted;
   private final CachedView<SortedMap<VolumeName, BrickRootContent>> bricks;
+  private SortedSet<Subnet> macvlanRoutes = new TreeSet<>();
 
   SimulatedHost(World world, Machine machine, SimMounts mounts) {
     this.machine = machine;
@@ -84,7 +87,8 @@ final class SimulatedHost implements HostSystem {
         Optional.of(disks.dockerGid),
         Fact.known(machine.brickDisk().unmounted()),
         disks.certificateBundle,
-        disks.internalIngress.map(InternalIngressStatus::idle));
+        disks.internalIngress.map(InternalIngressStatus::idle),
+        Optional.of(macvlanRoutes));
   }
 
   /**
@@ -140,6 +144,16 @@ final class SimulatedHost implements HostSystem {
   @Override
   public DaemonResult removeFirewall() {
     return write("firewall", () -> machine.disks().firewall = Optional.empty());
+  }
+
+  @Override
+  public DaemonResult writeMacvlanRoutes(List<MacvlanRoute> routes) {
+    List<Subnet> destinations = routes.stream().map(MacvlanRoute::destination).toList();
+    return write("macvlan routes", () -> macvlanRoutes = SortedCopies.copy(destinations));
+  }
+
+  void powerOff() {
+    macvlanRoutes = new TreeSet<>();
   }
 
   @Override

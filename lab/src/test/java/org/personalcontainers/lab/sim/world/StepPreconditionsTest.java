@@ -70,6 +70,7 @@ class StepPreconditionsTest {
         new HostStep.WriteHosts(pi(1), new TreeMap<>()),
         new HostStep.WriteFirewall(pi(1), new TreeSet<>()),
         new HostStep.RemoveFirewall(pi(1)),
+        new HostStep.WriteMacvlanRoutes(pi(1), List.of()),
         new HostStep.ConfigureGlusterd(pi(1)),
         new HostStep.ConfigureInternalIngress(pi(1), Optional.empty()),
         new HostStep.InstallCertificates(pi(1), ContentHash.of(new byte[0])),

@@ -1,0 +1,12 @@
+package org.personalcontainers.core.step;
+
+import org.personalcontainers.core.spec.InterfaceName;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.Subnet;
+
+/**
+ * A route from a node to containers on a macvlan network.
+ *
+ * @param source the node's own address on the parent interface
+ */
+public record MacvlanRoute(Subnet destination, InterfaceName parent, IpAddress source) {}
