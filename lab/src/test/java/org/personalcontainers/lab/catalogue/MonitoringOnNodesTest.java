@@ -219,7 +219,7 @@ class MonitoringOnNodesTest {
 
   @Test
   @Order(7)
-  void scrapesWithANewCertificate() {
+  void scrapesWithReplacedCertificate() {
     RealNode node =
         cluster.nodes().stream()
             .filter(each -> each.run("test", "-e", IDENTITY).ok())
