@@ -84,7 +84,7 @@ final class TelemetryImages {
                 """
                 #!/bin/sh
                 directories="/var/lib/netdata /var/cache/netdata /var/log/netdata"
-                mkdir -p /etc/netdata /usr/lib/netdata/plugins.d $directories
+                mkdir -p /root /etc/netdata /usr/lib/netdata/plugins.d $directories
                 chown netdata $directories
                 ln -sf /dev/stderr /var/log/netdata/error.log
                 exec netdata -u netdata -D -s /host -p 19999 "$@"

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.catalogue;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -21,6 +22,7 @@ class InfluxdbOnNodesTest {
   InfluxdbOnNodesTest(RealLab lab) {
     cluster = CatalogueCluster.bootstrap(lab);
     cluster.load("influxdb", "telegraf");
+    cluster.deploy("influxdb", "INFLUXDB_VERSION=1.6.7-alpine", "TELEGRAF_VERSION=1.39.0-alpine");
   }
 
   @AfterEach
@@ -30,7 +32,6 @@ class InfluxdbOnNodesTest {
 
   @Test
   void storesPointsFromEachNodeAndAppliesChangedSettings() {
-    cluster.deploy("influxdb", "INFLUXDB_VERSION=1.6.7-alpine", "TELEGRAF_VERSION=1.39.0-alpine");
     awaitEachNode("usage_idle", "cpu", "cpu = 'cpu-total'");
     awaitEachNode("used", "disk", "path = '/'");
     awaitEachNode("bytes_recv", "net", "interface = 'docker_gwbridge'");
@@ -42,6 +43,17 @@ class InfluxdbOnNodesTest {
     cluster.deploy("influxdb", "ADMIN_PASSWORD=it's-new", "RETENTION=2d");
     String policies = influx("SHOW RETENTION POLICIES", "-password", "it's-new").text();
     assertTrue(policies.contains("48h"), policies);
+  }
+
+  @Test
+  void collectsFromHaproxyThatIsDeployedLater() {
+    awaitEachNode("used", "mem", "used > 0");
+    cluster.load("haproxy");
+    cluster.deploy("haproxy", "HAPROXY_VERSION=3.0.11");
+    awaitEachNode("\"http_response.2xx\"", "haproxy", "proxy = 'stats' AND sv = 'FRONTEND'");
+    String logs = cluster.pcctl("stack", "logs", "influxdb", "telegraf");
+    assertFalse(logs.contains("[inputs.exec]"), logs);
+    cluster.pcctl("stack", "rm", "haproxy", "--yes");
   }
 
   private void awaitEachNode(String field, String measurement, String condition) {

@@ -59,7 +59,7 @@ class LoggingOnNodesTest {
                 .formatted(TELEGRAF, marker));
     cluster.nodes().forEach(node -> awaitLine(jobLine(node)));
     awaitLine("{stack=logging,service=logging_collector,stream=stderr}");
-    String anonymous = cluster.curl(cluster.first(), HOST, "/select/logsql/query?query=*").text();
+    String anonymous = cluster.curl(cluster.first(), HOST, "/select/logsql/query?query=*").err();
     assertTrue(anonymous.contains("401"), anonymous);
 
     cluster.pcctl("stack", "restart", "logging", "collector", "--yes");

@@ -47,7 +47,7 @@ class NetdataOnNodesTest {
                   .matches("[1-9][0-9.]+"));
       assertTrue(
           cluster.curl(cluster.first(), HOST, dashboard, "-u", login).out().contains("<html"));
-      String anonymous = cluster.curl(node, HOST, memory).text();
+      String anonymous = cluster.curl(node, HOST, memory).err();
       assertTrue(anonymous.contains("401"), anonymous);
       assertFalse(node.run("curl", "-m5", "http://" + node.address() + ":19999/").ok());
     }

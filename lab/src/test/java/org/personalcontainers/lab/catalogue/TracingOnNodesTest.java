@@ -46,7 +46,7 @@ class TracingOnNodesTest {
           String trace = cluster.curl(node, HOST, "/api/traces/" + id, "-u", login).out();
           return trace.contains("\"serviceName\":\"traefik\"") && trace.contains("/version");
         });
-    String anonymous = cluster.curl(node, HOST, "/api/traces/" + id).text();
+    String anonymous = cluster.curl(node, HOST, "/api/traces/" + id).err();
     assertTrue(anonymous.contains("401"), anonymous);
 
     // Traefik adds the header only while it traces requests.
