@@ -27,7 +27,7 @@ collect() {
   echo "garbage collection finished with exit code $status"
 }
 
-trap 'stop; exit' TERM INT
+trap 'stop; exit 0' TERM INT
 trap 'due=yes' USR1
 start false
 while kill -0 $server 2> /dev/null; do

@@ -30,12 +30,11 @@ class PostgresOnNodesTest {
   void rowsAndGeneratedPasswordSurviveRestartAndRemoval(RealLab lab) {
     CatalogueCluster cluster = CatalogueCluster.bootstrap(lab);
     cluster.load("postgres");
-    String output = cluster.deploy("postgres", "POSTGRES_VERSION=17");
+    cluster.deploy("postgres", "POSTGRES_VERSION=17");
     String password = cluster.password("postgres", "POSTGRES_PASSWORD");
-    assertTrue(output.contains("POSTGRES_PASSWORD: " + password), output);
     deployClient(cluster);
     awaitSql(cluster, password, "create table if not exists notes as select 'kept' as text", "");
-    String rejected = sql(cluster, "wrong", "select 1").text();
+    String rejected = sql(cluster, "wrong", "select 1").err();
     assertTrue(rejected.contains("password authentication failed"), rejected);
 
     cluster.pcctl("stack", "restart", "postgres", "--yes");

@@ -35,9 +35,9 @@ class PrivateRegistryOnNodesTest {
 
   @BeforeAll
   void deployRegistry(RealLab lab) {
+    lab.nodes().parallelStream().forEach(PrivateRegistryOnNodesTest::enablePulls);
     cluster = CatalogueCluster.withTraefik(lab);
     first = cluster.first();
-    cluster.nodes().forEach(PrivateRegistryOnNodesTest::resolveAndTrustRegistry);
     cluster.load("registry");
     cluster.deploy(
         "registry", "DOMAIN=" + CatalogueCluster.DOMAIN, "REGISTRY_VERSION=2.8.3", "GC_HOUR=24");
@@ -45,9 +45,19 @@ class PrivateRegistryOnNodesTest {
     awaitRegistry();
   }
 
-  /** The lab has no DNS record or trusted certificate. Docker skips verification on loopback. */
-  private static void resolveAndTrustRegistry(RealNode node) {
-    node.shell("grep -q %s /etc/hosts || echo 127.0.0.1 %1$s >> /etc/hosts".formatted(HOST));
+  /** Lab nodes normally never pull. Docker accepts the self-signed certificate on loopback. */
+  private static void enablePulls(RealNode node) {
+    node.outputWithin(
+        TIMEOUT,
+        "sh",
+        "-ec",
+        """
+        echo 127.0.0.1 %s >> /etc/hosts
+        rm /etc/systemd/system/docker.service.d/lab.conf
+        systemctl daemon-reload
+        systemctl restart docker
+        """
+            .formatted(HOST));
   }
 
   private void awaitRegistry() {
@@ -61,8 +71,7 @@ class PrivateRegistryOnNodesTest {
 
   /** Returns the image's digest. Leaves neither the image nor the login on the node. */
   private String push(String repository) {
-    return first
-        .shell(
+    return first.outputWithin(TIMEOUT, "sh", "-c",
             """
         set -e
         export DOCKER_CONFIG=$(mktemp -d -p /run)

@@ -61,7 +61,7 @@ class VerdaccioOnNodesTest {
             PUBLISH_AND_INSTALL);
     assertTrue(output.contains("hello from the registry"), output);
 
-    String anonymous = cluster.curl(node, HOST, "/@team%2fgreeting").text();
+    String anonymous = cluster.curl(node, HOST, "/@team%2fgreeting").err();
     assertTrue(anonymous.contains("401"), anonymous);
     String registration = login(cluster, "stranger", "any-password").text();
     assertTrue(registration.contains("registration disabled"), registration);
