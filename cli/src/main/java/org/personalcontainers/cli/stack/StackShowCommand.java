@@ -13,6 +13,9 @@ import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackDetails;
 import org.personalcontainers.core.api.StackHistory;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.StackSetting;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -79,6 +82,9 @@ public record StackShowCommand(StackKind kind) implements ApiGetCommand<StackDet
                   .ifPresent(count -> rows.add(override(service, "replicas: " + count)));
               change.image().ifPresent(image -> rows.add(override(service, "image: " + image)));
             });
+    if (ComposeYaml.settings(details.text(), VariableValues.NONE).stream().anyMatch(StackSetting::isPassword)) {
+      rows.add(List.of("# Note:", "To read its passwords: pcctl stack password " + details.name()));
+    }
     details.notes().stream()
         .flatMap(String::lines)
         .forEach(line -> rows.add(List.of("# Note:", line)));

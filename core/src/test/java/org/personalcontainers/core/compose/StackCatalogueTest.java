@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.EnvFileParser;
+import org.personalcontainers.core.spec.StackName;
 
 class StackCatalogueTest {
   private static final Path STACKS = Path.of("../stacks");
@@ -68,6 +69,19 @@ class StackCatalogueTest {
   void ingressAllowsLongRequests() throws IOException {
     String traefik = core(Map.of()).document().toString();
     assertTrue(traefik.contains("websecure.transport.respondingTimeouts.readTimeout=1h"), traefik);
+  }
+
+  @Test
+  void postgresCreatesItsNetworkUnlessOneIsGiven() {
+    byte[] text = StackCatalogue.find("postgres").orElseThrow();
+    for (String network : List.of("", "shared")) {
+      var parsed =
+          (ComposeParseResult.Parsed)
+              ComposeYaml.parse("a", text, VariableValues.plain(Map.of("POSTGRES_NETWORK", network)));
+      assertEquals(
+          network.isEmpty() ? Set.of("postgres_clients") : Set.of(),
+          ComposeYaml.networks(parsed.file(), new StackName("postgres")).keySet());
+    }
   }
 
   @Test

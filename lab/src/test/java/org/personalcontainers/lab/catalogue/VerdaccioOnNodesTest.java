@@ -63,7 +63,7 @@ class VerdaccioOnNodesTest {
 
     String anonymous = cluster.curl(node, HOST, "/@team%2fgreeting").err();
     assertTrue(anonymous.contains("401"), anonymous);
-    String registration = login(cluster, "stranger", "any-password").text();
+    String registration = login(cluster, "unknown", "any-password").text();
     assertTrue(registration.contains("registration disabled"), registration);
     cluster.pcctl("stack", "rm", "verdaccio", "--yes");
   }

@@ -70,6 +70,13 @@ class DeployerStacksTest {
   }
 
   @Test
+  void cannotLogClusterInToRegistry() throws InterruptedException {
+    becomeDeployer();
+    String login = "x-registry-login: {registry: ghcr.io, username: a, password: b}\n";
+    assertEquals(403, stacks.deploy("shop", PLAIN + login, Map.of()).status());
+  }
+
+  @Test
   void cannotRollBackToPrivilegedRevision() throws InterruptedException {
     stacks.deploy("shop", PRIVILEGED, Map.of());
     stacks.deploy("shop", PLAIN, Map.of());
