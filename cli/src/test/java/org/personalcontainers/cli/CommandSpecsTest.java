@@ -47,6 +47,7 @@ final class CommandSpecsTest {
           "history",
           "logs",
           "ls",
+          "password",
           "plan",
           "ps",
           "show",

@@ -82,7 +82,8 @@ public record StackShowCommand(StackKind kind) implements ApiGetCommand<StackDet
                   .ifPresent(count -> rows.add(override(service, "replicas: " + count)));
               change.image().ifPresent(image -> rows.add(override(service, "image: " + image)));
             });
-    if (ComposeYaml.settings(details.text(), VariableValues.NONE).stream().anyMatch(StackSetting::isPassword)) {
+    if (ComposeYaml.settings(details.text(), VariableValues.NONE).stream()
+        .anyMatch(StackSetting::isPassword)) {
       rows.add(List.of("# Note:", "To read its passwords: pcctl stack password " + details.name()));
     }
     details.notes().stream()

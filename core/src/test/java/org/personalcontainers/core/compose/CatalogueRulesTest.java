@@ -43,6 +43,12 @@ class CatalogueRulesTest {
     return StackCatalogue.NAMES;
   }
 
+  /** The endpoint of the VPN is a domain or an IP address. */
+  private static boolean isHostName(StackSetting setting) {
+    return setting.kind() == StackSetting.Kind.DOMAIN
+        || setting.name().value().equals("WIREGUARD_ENDPOINT");
+  }
+
   private static String text(String name) {
     return new String(StackCatalogue.find(name).orElseThrow(), UTF_8);
   }
@@ -71,7 +77,7 @@ class CatalogueRulesTest {
   void rendersWithOnlyDomainAndWithoutWarnings(String name) {
     Map<String, String> domains = new TreeMap<>();
     ComposeYaml.settings(text(name), VariableValues.NONE).stream()
-        .filter(setting -> setting.kind() == StackSetting.Kind.DOMAIN)
+        .filter(setting -> isHostName(setting))
         .forEach(setting -> domains.put(setting.name().value(), "example.org"));
     ComposeParseResult result = ComposeYaml.parse(name, text(name), VariableValues.plain(domains));
     var parsed = assertInstanceOf(ComposeParseResult.Parsed.class, result, result::toString);
@@ -93,7 +99,7 @@ class CatalogueRulesTest {
     Map<String, String> values = new TreeMap<>();
     for (StackSetting setting : ComposeYaml.settings(text(name), VariableValues.NONE)) {
       values.put(setting.name() + "_BCRYPT", "$2y$08$" + "a".repeat(53));
-      if (setting.kind() == StackSetting.Kind.DOMAIN) {
+      if (isHostName(setting)) {
         values.put(setting.name().value(), "example.org");
       }
     }

@@ -77,7 +77,8 @@ class StackCatalogueTest {
     for (String network : List.of("", "shared")) {
       var parsed =
           (ComposeParseResult.Parsed)
-              ComposeYaml.parse("a", text, VariableValues.plain(Map.of("POSTGRES_NETWORK", network)));
+              ComposeYaml.parse(
+                  "a", text, VariableValues.plain(Map.of("POSTGRES_NETWORK", network)));
       assertEquals(
           network.isEmpty() ? Set.of("postgres_clients") : Set.of(),
           ComposeYaml.networks(parsed.file(), new StackName("postgres")).keySet());

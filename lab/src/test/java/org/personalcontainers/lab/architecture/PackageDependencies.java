@@ -171,6 +171,7 @@ record PackageDependencies(String root) {
               Set.of(
                   "manager.agents",
                   "manager.cluster",
+                  "manager.events",
                   "manager.reconciler",
                   "manager.stack",
                   "manager.store",

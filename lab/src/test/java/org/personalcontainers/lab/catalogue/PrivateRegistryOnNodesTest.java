@@ -71,7 +71,11 @@ class PrivateRegistryOnNodesTest {
 
   /** Returns the image's digest. Leaves neither the image nor the login on the node. */
   private String push(String repository) {
-    return first.outputWithin(TIMEOUT, "sh", "-c",
+    return first
+        .outputWithin(
+            TIMEOUT,
+            "sh",
+            "-c",
             """
         set -e
         export DOCKER_CONFIG=$(mktemp -d -p /run)
