@@ -5,8 +5,6 @@ x-settings:
 services:
   haproxy:
     image: haproxy:${HAPROXY_VERSION}
-    # The Telegraf of the influxdb stack finds the container on its node by this name.
-    hostname: "haproxy-{{.Node.Hostname}}"
     # Telegraf in the influxdb stack finds the container of its node by this name.
     hostname: "haproxy-{{.Node.Hostname}}"
     # The agent returns the routes only if they differ from those that HAProxy has loaded.
