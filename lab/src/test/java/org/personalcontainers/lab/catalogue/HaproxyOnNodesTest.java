@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.catalogue;
 
+import org.personalcontainers.lab.real.RetryingCli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -36,8 +37,8 @@ class HaproxyOnNodesTest extends IngressContract {
   /** Deploys podinfo with x-external-host-names, and returns the warnings. */
   private String deploy(String name, String labels) {
     CommandResult result =
-        pi1.runWithin(
-            TIMEOUT,
+        RetryingCli.run(
+            pi1,
             "sh",
             "-c",
             """
@@ -151,7 +152,7 @@ class HaproxyOnNodesTest extends IngressContract {
 
   @Test
   @Order(26)
-  void keepsRoutesWhileAgentIsDown() {
+  void keepsRoutesWhileAgentRestarts() {
     List<AvailabilityProbe> probes = startProbes();
     pi1.shell("systemctl restart personal-containers-agent");
     deploy("plain", "");
