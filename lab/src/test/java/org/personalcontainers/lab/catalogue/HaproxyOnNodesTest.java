@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.catalogue;
 
-import org.personalcontainers.lab.real.RetryingCli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -18,6 +17,7 @@ import org.personalcontainers.lab.cluster.ProbeConnection;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealNodes;
+import org.personalcontainers.lab.real.RetryingCli;
 
 /** Runs the haproxy stack with a real HAProxy, and Pebble as the ACME server. */
 @RealNodes(1)

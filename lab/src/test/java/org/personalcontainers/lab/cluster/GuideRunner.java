@@ -1,6 +1,7 @@
 package org.personalcontainers.lab.cluster;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
@@ -40,20 +42,20 @@ record GuideRunner(List<String> pages, RealNode node, Map<String, String> answer
   /** Loads the images that a reader would pull, under the tags that the guides use. */
   static void loadImages(RealNode node) {
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), System.out::println);
-    List.of("traefik", "stefanprodan/podinfo", "httpd")
-        .forEach(image -> node.load(store.archive(image)));
+    List.of("traefik", "stefanprodan/podinfo").forEach(image -> node.load(store.archive(image)));
+    loadStackImage(node, "httpd");
     node.shell("docker tag httpd:2.4.71 httpd:2.4");
     node.shell("docker tag stefanprodan/podinfo:6.9.2 stefanprodan/podinfo:6.9.3");
   }
 
-  /** Loads the lab's HAProxy under the default tag of the haproxy stack. */
-  static void loadHaproxy(RealNode node) throws IOException {
+  /** Loads a lab image, also under the default tag of the catalogue stack with the same name. */
+  static void loadStackImage(RealNode node, String name) {
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), System.out::println);
-    node.load(store.archive("haproxy"));
+    node.load(store.archive(name));
     String tag =
-        Files.readString(Path.of("../stacks/haproxy/stack.yml"))
-            .replaceFirst("(?s).*HAPROXY_VERSION: \\{default: ([^}]+)}.*", "$1");
-    node.shell("docker tag " + store.name("haproxy") + " haproxy:" + tag);
+        new String(StackCatalogue.find(name).orElseThrow(), StandardCharsets.UTF_8)
+            .replaceFirst("(?s).*_VERSION:[\\s{]+default: ([\\w.-]+).*", "$1");
+    node.shell("docker tag " + store.name(name) + " " + name + ":" + tag);
   }
 
   /** Sets the lines that the editor inserts below {@code ingress:} in cluster.yml. */

@@ -32,10 +32,10 @@ class OneServerTest {
   private GuideRunner guide;
 
   @BeforeAll
-  void bootstrap(RealLab lab) throws IOException {
+  void bootstrap(RealLab lab) {
     server = lab.node("pi1");
     GuideRunner.loadImages(server);
-    GuideRunner.loadHaproxy(server);
+    GuideRunner.loadStackImage(server, "haproxy");
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.bootstrap();
