@@ -4,7 +4,7 @@ variable "cluster" {
 }
 
 variable "join_key" {
-  description = "Join key from \"pcctl cluster key\"."
+  description = "Join key from \"pcctl cluster key\". For a new cluster, add --new-cluster."
   type        = string
   sensitive   = true
 

@@ -26,7 +26,7 @@ variable "region" {
 }
 
 variable "size" {
-  description = "Droplet size."
+  description = "Droplet size. A change powers off the droplets; see docs/guides/digitalocean.md."
   type        = string
   default     = "s-1vcpu-1gb"
 }
@@ -103,7 +103,7 @@ variable "repository_key" {
 }
 
 variable "join_key" {
-  description = "Join key from \"pcctl cluster key\". Required with repository_url."
+  description = "Join key from \"pcctl cluster key --new-cluster\". Required with repository_url."
   type        = string
   default     = null
   sensitive   = true

@@ -55,6 +55,16 @@ final class FirstKeyTest {
     assertTrue(result.err().contains("omit --open"), result.err());
   }
 
+  @Test
+  void newClusterOptionCreatesNoKeyInExistingCluster() throws IOException {
+    try (CliFixture _ = CliFixture.of("nothing-to-do", directory)) {
+      CliResult before = run("cluster key ls");
+      CliResult result = run("cluster key --new-cluster");
+      assertTrue(result.out().contains("for a new cluster"), result.toString());
+      assertEquals(before, run("cluster key ls"));
+    }
+  }
+
   private CliResult runWithAgent(Optional<String> obstacle) throws IOException {
     BootstrapMessages.Candidates candidates =
         new BootstrapMessages.Candidates(

@@ -34,6 +34,8 @@ import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl cluster key}. */
 final class ClusterKeyCommand implements CliCommand {
+  private static final String NEW_CLUSTER = "--new-cluster";
+
   @Override
   public String name() {
     return "key";
@@ -67,6 +69,8 @@ final class ClusterKeyCommand implements CliCommand {
             CliOptions.positional(
                 0, "0..1", "ls | revoke", "List or revoke keys instead of creating one"))
         .addPositional(CliOptions.positional(1, "0..1", "ID", "ID of the key to revoke"))
+        .addOption(
+            CliOptions.flag("Ignore the context and create the key for a new cluster", NEW_CLUSTER))
         .addOption(JoinKeyOptions.open())
         .addOption(JoinKeyOptions.ttl())
         .addOption(JoinKeyOptions.uses())
@@ -89,6 +93,9 @@ final class ClusterKeyCommand implements CliCommand {
 
   private static ExitCode create(ParseResult args, CliConsole console) {
     JoinKeyList.CreateRequest request = JoinKeyOptions.parse(args);
+    if (CliOptions.isSet(args, NEW_CLUSTER)) {
+      return printFirstKey(args, console);
+    }
     EndpointResolver resolver = new EndpointResolver(console);
     Optional<ApiClient> manager = resolver.findManager(args);
     if (manager.isEmpty()) {
@@ -131,6 +138,10 @@ final class ClusterKeyCommand implements CliCommand {
     if (belongsToCluster(resolver)) {
       throw resolver.noManagerError();
     }
+    return printFirstKey(args, console);
+  }
+
+  private static ExitCode printFirstKey(ParseResult args, CliConsole console) {
     String limits = JoinKeyOptions.asArguments(args);
     if (!limits.isEmpty()) {
       throw CliException.invalidInput(

@@ -30,7 +30,7 @@ final class InstallHost implements AutoCloseable {
       "echo \"user: $(id -un)\" && d=$(mktemp -d) && echo \"directory: $d\" && cat > \"$d/$0\"";
   private static final Pattern APT_STATUS = Pattern.compile("(dl|pm)status:.*?:(\\d+)[.:].*");
 
-  private final SshConnection ssh;
+  private final RemoteShell ssh;
   private final List<String> scriptOptions = new ArrayList<>();
   private String user = "";
   private String directory = "";
@@ -59,7 +59,7 @@ final class InstallHost implements AutoCloseable {
   /** The cluster that has admitted a machine. */
   record Membership(ClusterName cluster, String id) {}
 
-  InstallHost(SshConnection ssh, Optional<Subnet> subnet) {
+  InstallHost(RemoteShell ssh, Optional<Subnet> subnet) {
     this.ssh = ssh;
     subnet.ifPresent(cidr -> scriptOptions.addAll(List.of("--subnet", cidr.toString())));
   }

@@ -53,7 +53,7 @@ public final class NodeInstallCommand implements CliCommand {
           "",
           "If one of the hosts belongs to a cluster, the others join that cluster. Otherwise, they"
               + " join the cluster of the local manager or the current context. If there is none,"
-              + " they are prepared for pcctl cluster bootstrap.",
+              + " they are prepared for pcctl cluster bootstrap. If a host fails its check and no other host belongs to a cluster, nothing is changed unless you pass --new-cluster or --context.",
           "",
           "With --cloud-init, prints user-data that does the same on a machine's first boot. It"
               + " contains a new join key, so use the same output for all machines.");
@@ -177,11 +177,12 @@ public final class NodeInstallCommand implements CliCommand {
     }
     return new SshInstallation.Settings(
         hosts.stream().distinct().toList(),
-        ssh,
+        host -> new SshConnection(host, ssh),
         args.hasMatchedOption(PASSWORD_STDIN) ? console.readLine() : Optional.empty(),
         PackageSource.of(args, console.environment()),
         option(args, SUBNET, Subnet::parse),
         option(args, NEW_CLUSTER, ClusterName::new),
+        args.hasMatchedOption(NEW_CLUSTER) || args.hasMatchedOption("--context"),
         args.hasMatchedOption(CliOptions.DRY_RUN),
         OutputFormat.of(args));
   }

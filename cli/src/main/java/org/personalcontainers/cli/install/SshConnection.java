@@ -21,7 +21,7 @@ import org.personalcontainers.cli.output.TerminalSanitizer;
  * Runs commands on a host with the system's ssh. All commands share one connection, so ssh prompts
  * for a host key or a password only once.
  */
-final class SshConnection implements AutoCloseable {
+final class SshConnection implements RemoteShell {
   static final String NO_PROMPTS = "-oBatchMode=yes";
 
   private static final int SSH_FAILED = 255;
@@ -67,12 +67,8 @@ final class SshConnection implements AutoCloseable {
         .collect(Collectors.joining(" "));
   }
 
-  Output run(String... command) {
-    return run(List.of(command), new byte[0], _ -> {});
-  }
-
-  /** Secrets belong in the input, because other users can see the command on both machines. */
-  Output run(List<String> command, byte[] input, Consumer<String> listener) {
+  @Override
+  public Output run(List<String> command, byte[] input, Consumer<String> listener) {
     Output output = ssh(List.of("--", destination, commandLine(command)), input, listener);
     if (output.exitCode() == SSH_FAILED) {
       throw CliException.unreachable(
@@ -83,8 +79,8 @@ final class SshConnection implements AutoCloseable {
     return output;
   }
 
-  /** Returns the command with which the user logs in. */
-  String loginCommand() {
+  @Override
+  public String loginCommand() {
     List<String> words = new ArrayList<>(List.of("ssh"));
     words.addAll(options);
     words.remove(NO_PROMPTS);

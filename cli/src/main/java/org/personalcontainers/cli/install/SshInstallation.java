@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AgentAddress;
@@ -44,15 +46,21 @@ final class SshInstallation implements AutoCloseable {
   private final List<Target> targets;
   private final List<String> nextCommands = new ArrayList<>();
   private Optional<String> sudoPassword;
+  private boolean skipped;
 
-  /** The options of the command. */
+  /**
+   * The options of the command.
+   *
+   * @param namesCluster whether --new-cluster or --context was given
+   */
   record Settings(
       List<String> hosts,
-      List<String> sshOptions,
+      Function<String, RemoteShell> shells,
       Optional<String> sudoPassword,
       PackageSource packages,
       Optional<Subnet> subnet,
       Optional<ClusterName> newCluster,
+      boolean namesCluster,
       boolean dryRun,
       OutputFormat format) {}
 
@@ -67,8 +75,7 @@ final class SshInstallation implements AutoCloseable {
 
     Target(String label) {
       this.label = label;
-      this.host =
-          new InstallHost(new SshConnection(label, settings.sshOptions()), settings.subnet());
+      this.host = new InstallHost(settings.shells().apply(label), settings.subnet());
     }
 
     InstallHost.Facts facts() {
@@ -114,7 +121,14 @@ final class SshInstallation implements AutoCloseable {
     targets.forEach(target -> target.attempt(this::connect));
     inParallel(target -> target.checked = Optional.of(target.host.check()));
     active().forEach(target -> target.attempt(this::requireUnique));
-    if (!active().isEmpty()) {
+    // A host that failed may be the member that selects the cluster.
+    skipped =
+        active().size() < targets.size()
+            && active().stream().noneMatch(Target::isMember)
+            && !settings.namesCluster();
+    if (skipped) {
+      active().forEach(target -> target.status = "Skipped");
+    } else if (!active().isEmpty()) {
       Optional<ExistingCluster> cluster = clusterOfMembers().or(currentCluster);
       cluster.ifPresentOrElse(this::addNodes, this::prepareNewCluster);
     }
@@ -196,33 +210,65 @@ final class SshInstallation implements AutoCloseable {
             .flatMap(target -> target.facts().joinFile().stream())
             .filter(file -> settings.newCluster().orElse(file.cluster()).equals(file.cluster()))
             .findFirst();
-    JoinFile file = found.orElseGet(this::newJoinFile);
+    JoinFile file = found.map(this::withCurrentAddresses).orElseGet(this::newJoinFile);
     String text = InstallFiles.joinFile(file.cluster(), file.key().reveal(), file.managers());
     print("Cluster:  " + file.cluster() + " (new)");
+    print("          To join an existing cluster instead, also list one of its manager nodes.");
     install(
         file.cluster(), target -> !target.facts().joinFile().equals(Optional.of(file)), () -> text);
     // Only the listed managers receive join requests.
-    String bootstrap = "pcctl cluster bootstrap";
-    nextCommands.add(
-        active().stream()
-            .filter(target -> file.managers().contains(contact(target)))
-            .findFirst()
-            .map(target -> target.host.loginCommand() + " -t " + bootstrap)
-            .orElse("ssh " + file.managers().getFirst().host() + " -t sudo " + bootstrap));
+    active().stream()
+        .filter(target -> file.managers().contains(contact(target)))
+        .findFirst()
+        .ifPresent(
+            target -> nextCommands.add(target.host.loginCommand() + " -t pcctl cluster bootstrap"));
+  }
+
+  private JoinFile withCurrentAddresses(JoinFile file) {
+    return contacts().toList().containsAll(file.managers())
+        ? file
+        : new JoinFile(file.cluster(), file.key(), contacts().limit(MAX_CONTACTS).toList());
   }
 
   private JoinFile newJoinFile() {
     return new JoinFile(
         settings.newCluster().orElse(new ClusterName(NodeInstallCommand.DEFAULT_CLUSTER)),
         InstallFiles.newKey(),
-        active().stream().limit(MAX_CONTACTS).map(SshInstallation::contact).toList());
+        contacts().limit(MAX_CONTACTS).toList());
+  }
+
+  private Stream<AgentAddress> contacts() {
+    return active().stream().map(SshInstallation::contact);
   }
 
   private static AgentAddress contact(Target target) {
     return AgentAddress.parse(target.facts().address().value());
   }
 
+  /** A removed node keeps its membership. Only a manager can list the nodes. */
+  private void failRemovedMembers(ExistingCluster cluster) {
+    List<Target> members = active().stream().filter(Target::isMember).toList();
+    if (members.stream().anyMatch(member -> member.facts().isManager())) {
+      List<ClusterStatus.Node> nodes = cluster.nodes().nodes();
+      members.forEach(member -> member.attempt(_ -> requireListed(member, nodes)));
+    }
+  }
+
+  private static void requireListed(Target member, List<ClusterStatus.Node> nodes) {
+    if (nodes.stream()
+        .filter(node -> node.state() != ClusterStatus.NodeState.REMOVING)
+        .noneMatch(node -> node.name().equals(member.facts().name()))) {
+      throw CliException.failed(
+          """
+          it has joined the cluster before, but the cluster has no node %s
+          If it was removed, see "A removed node does not rejoin" in docs/troubleshooting.md\
+          """
+              .formatted(member.facts().name()));
+    }
+  }
+
   private void addNodes(ExistingCluster cluster) {
+    failRemovedMembers(cluster);
     List<Target> joining = active().stream().filter(target -> !target.isMember()).toList();
     List<NodeList.PendingNode> pending = joining.isEmpty() ? List.of() : cluster.nodes().pending();
     List<Target> needKey =
@@ -346,14 +392,23 @@ final class SshInstallation implements AutoCloseable {
       return ExitCode.SUCCESS;
     }
     if (!active().isEmpty()) {
+      String failed =
+          (targets.size() - active().size()) + " of " + targets.size() + " hosts failed";
+      String retry = "\nFix the errors, then run the same command again.";
+      if (!skipped) {
+        console.error(failed + retry);
+        return ExitCode.PARTLY_DONE;
+      }
       console.error(
-          "%d of %d hosts failed\nFix the errors, then run the same command again."
-              .formatted(targets.size() - active().size(), targets.size()));
-      return ExitCode.PARTLY_DONE;
+          failed
+              + "; nothing was changed, because a failed host may already belong to a cluster"
+              + retry
+              + "\nTo install the other hosts now, add --new-cluster NAME or --context NAME.");
     }
     boolean unreachable =
         targets.stream()
-            .allMatch(target -> target.error.orElseThrow().code() == ExitCode.UNREACHABLE);
+            .flatMap(target -> target.error.stream())
+            .allMatch(error -> error.code() == ExitCode.UNREACHABLE);
     return unreachable ? ExitCode.UNREACHABLE : ExitCode.FAILURE;
   }
 

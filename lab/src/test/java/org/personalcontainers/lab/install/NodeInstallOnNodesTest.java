@@ -95,7 +95,8 @@ class NodeInstallOnNodesTest {
     RealNode carla = three.getLast();
     carla.shell("printf 'ID=debian\\nVERSION_ID=12\\nPRETTY_NAME=Debian12\\n' > /root/old");
     carla.shell("mount --bind /root/old /etc/os-release");
-    CommandResult result = install("wrong", three, "root@127.0.0.1", "--dry-run");
+    CommandResult result =
+        install("wrong", three, "root@127.0.0.1", "--dry-run", "--new-cluster", "home");
     carla.shell("umount /usr/lib/os-release");
 
     assertEquals(5, result.exitCode(), result.toString());

@@ -1,0 +1,21 @@
+package org.personalcontainers.cli.install;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.personalcontainers.cli.install.SshConnection.Output;
+
+/** Runs commands on one host. */
+interface RemoteShell extends AutoCloseable {
+  /** Secrets belong in the input, because other users can see the command on both machines. */
+  Output run(List<String> command, byte[] input, Consumer<String> listener);
+
+  default Output run(String... command) {
+    return run(List.of(command), new byte[0], _ -> {});
+  }
+
+  /** Returns the command with which the user logs in. */
+  String loginCommand();
+
+  @Override
+  void close();
+}
