@@ -51,6 +51,9 @@ jobs:
           mkdir -p "$RUNNER_TEMP/out/apt/pool/main"
           tags=$(gh release list --exclude-drafts --limit 10 --json tagName --jq '.[].tagName')
           for tag in $tags; do
+            # A release that was created in the web interface has no assets yet.
+            assets=$(gh release view "$tag" --json assets --jq '.assets[].name')
+            grep -qx SHA256SUMS <<< "$assets" || continue
             gh release download "$tag" --dir "$RUNNER_TEMP/$tag"
             (
               cd "$RUNNER_TEMP/$tag"
@@ -67,8 +70,12 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1 ||
-            gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file "$RUNNER_TEMP/notes.md" "$RUNNER_TEMP/out/${GITHUB_REF_NAME#v}"/*
+          files=("$RUNNER_TEMP/out/${GITHUB_REF_NAME#v}"/*)
+          if ! assets=$(gh release view "$GITHUB_REF_NAME" --json assets --jq '.assets[].name'); then
+            gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file "$RUNNER_TEMP/notes.md" "${files[@]}"
+          elif ! grep -qx SHA256SUMS <<< "$assets"; then
+            gh release upload "$GITHUB_REF_NAME" --clobber "${files[@]}"
+          fi
       - uses: actions/upload-pages-artifact@v4
         with:
           path: ${{ runner.temp }}/out/apt

@@ -65,7 +65,7 @@ class VersionScriptTest {
               .ok(),
           versions::toString);
     }
-    assertTrue(versions.getFirst().startsWith("0.0.0+20270105093000.1.g"), versions::toString);
+    assertTrue(versions.getFirst().startsWith("0.1.0+20270105093000.1.g"), versions::toString);
     assertTrue(versions.containsAll(List.of("0.9.0", "0.10.0")), versions::toString);
   }
 
@@ -96,7 +96,7 @@ class VersionScriptTest {
         touch -d 2020-02-03T04:05:06Z CHANGELOG.md
         mkdir target && touch target/built
         """);
-    assertEquals("0.0.0+20200203040506", version("source"));
+    assertEquals("0.1.0+20200203040506", version("source"));
   }
 
   private String version(String tree) {
