@@ -97,7 +97,7 @@ needs_reboot() {
 
 # Runs a command with its output in the log. Descriptor 3 is the script's output.
 logged() {
-    "$@" 3>&1 >> $log 2>&1 || fail "$1 failed: $(grep '^E: ' $log | tail -n 1 | grep . || tail -n 1 $log)" \
+    "$@" 3>&1 >> $log 2>&1 || fail "the installation failed: $(grep -m 1 '^E: ' $log || tail -n 1 $log)" \
         "the full output is in $log on that machine"
 }
 
@@ -114,7 +114,7 @@ add_repository() {
 # A new machine may be running its own apt, and "update" does not wait for the lock.
 update_index() {
     for _ in $(seq 60); do
-        apt-get -q update > "$files/update.log" 2>&1 && break
+        apt-get -q --error-on=any update > "$files/update.log" 2>&1 && break
         grep -q 'Could not get lock' "$files/update.log" || break
         sleep 5
     done
@@ -123,7 +123,6 @@ update_index() {
 }
 
 install_packages() {
-    : > $log
     set -- ca-certificates
     # Docker cannot start containers if the kernel has AppArmor but its tools are missing.
     ! grep -qs Y /sys/module/apparmor/parameters/enabled || set -- "$@" apparmor
@@ -142,7 +141,8 @@ install_packages() {
     logged update_index
     # Completes an interrupted installation. If that is not possible, apt reports why.
     dpkg --configure -a >> $log 2>&1 || true
-    logged apt-get -q -y --no-install-recommends --no-remove -o DPkg::Lock::Timeout=300 -o APT::Status-Fd=3 install "$@"
+    logged apt-get -q -y --no-install-recommends --no-remove -o DPkg::Lock::Timeout=300 \
+        -o DPkg::Options::=--force-confold -o APT::Status-Fd=3 install "$@"
 }
 
 # The running agent reads the file within a second, so it must appear complete.
@@ -169,6 +169,7 @@ check() {
 }
 
 install_node() {
+    : > $log
     has_packages || install_packages
     has_running_agent || logged systemctl start personal-containers-agent
     has_group || logged usermod -aG pcctl "$user"
