@@ -84,7 +84,7 @@ final class TelemetryImages {
                 """
                 #!/bin/sh
                 directories="/var/lib/netdata /var/cache/netdata /var/log/netdata"
-                mkdir -p /root /etc/netdata /usr/lib/netdata/plugins.d $directories
+                mkdir -p /root /etc/netdata $directories
                 chown netdata $directories
                 ln -sf /dev/stderr /var/log/netdata/error.log
                 exec netdata -u netdata -D -s /host -p 19999 "$@"
@@ -93,7 +93,10 @@ final class TelemetryImages {
             new ImagePart.DebianPackage(
                 "netdata-core",
                 "1.37.1",
-                unchanged("/usr/sbin/netdata", "/usr/lib/netdata/conf.d")),
+                unchanged(
+                    "/usr/sbin/netdata",
+                    "/usr/lib/netdata/conf.d",
+                    "/usr/lib/netdata/plugins.d/system-info.sh")),
             new ImagePart.DebianPackage(
                 "netdata-web", "1.37.1", unchanged("/usr/share/netdata/web"))),
         ContainerDefaults.withEntrypoint("/usr/sbin/run.sh").ports("19999/tcp"));
