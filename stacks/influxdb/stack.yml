@@ -37,6 +37,7 @@ services:
       resources: {limits: {memory: 384M}}
   telegraf:
     image: telegraf:${TELEGRAF_VERSION}
+    init: true
     # Replaces the image's entry point, whose user cannot open Docker's socket.
     entrypoint: [telegraf, --config, /etc/telegraf/telegraf.conf, --unprotected, --strict-env-handling]
     environment:

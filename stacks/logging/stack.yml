@@ -42,6 +42,7 @@ services:
         - traefik.http.services.${PCCTL_STACK:-logging}.loadbalancer.healthcheck.path=/health
   collector:
     image: telegraf:${TELEGRAF_VERSION}
+    init: true
     # Replaces the image's entry point, because only root can read Docker's log files.
     entrypoint: [sh, /etc/telegraf/start.sh]
     environment:
