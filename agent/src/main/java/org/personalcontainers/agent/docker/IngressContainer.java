@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.docker;
 
+import org.personalcontainers.core.compose.StackCatalogue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,12 +42,21 @@ public final class IngressContainer {
       for (JsonNode container : containers) {
         JsonNode endpoint = bridge.path("Containers").path(container.path("Id").asText());
         String ip = endpoint.path("IPv4Address").asText().replaceFirst("/.*", "");
-        if (!ip.isEmpty()) {
+        if (!ip.isEmpty() && isInIngressStack(container)) {
           return Fact.known(
               new InetSocketAddress(InetAddress.ofLiteral(ip), InternalIngress.CONTAINER_PORT));
         }
       }
     }
     return Fact.unknown("no ingress container is running");
+  }
+
+  /**
+   * Any image can have the ingress label. Docker sets the service name itself, and only an admin can
+   * use the name of an ingress stack as its prefix.
+   */
+  private static boolean isInIngressStack(JsonNode container) {
+    String service = container.path("Labels").path("com.docker.swarm.service.name").asText();
+    return StackCatalogue.INGRESS_STACKS.stream().anyMatch(stack -> service.startsWith(stack + "_"));
   }
 }

@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.prometheus;
 
+import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,7 +42,7 @@ public record PrometheusFiles(
   static final String LOCALHOST = "127.0.0.1 localhost\n";
   static final int MANAGER_PORT = 7670;
 
-  private static final String LABEL = "org.personalcontainers.prometheus=true";
+  private static final String LABEL = ComposePrivileges.PROMETHEUS_LABEL + "=true";
   private static final Duration INTERVAL = Duration.ofSeconds(15);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -122,15 +123,23 @@ public record PrometheusFiles(
   private Optional<Set<String>> prometheusNetworks() {
     String path = DockerApiClient.filtered("/containers/json", "label", List.of(LABEL));
     if (!(new DockerApiClient(dockerSocket, TIMEOUT).get(path)
-            instanceof DockerApiResponse.Ok(JsonNode containers))
-        || containers.isEmpty()) {
+            instanceof DockerApiResponse.Ok(JsonNode containers))) {
       return Optional.empty();
     }
+    List<JsonNode> trusted = containers.valueStream().filter(this::mountsFiles).toList();
     Set<String> networks = new TreeSet<>();
-    containers.forEach(
+    trusted.forEach(
         container ->
             container.at("/NetworkSettings/Networks").fieldNames().forEachRemaining(networks::add));
-    return Optional.of(networks);
+    return trusted.isEmpty() ? Optional.empty() : Optional.of(networks);
+  }
+
+  /** Any image can have the label, but only an admin can mount the directory. */
+  private boolean mountsFiles(JsonNode container) {
+    return container
+        .path("Mounts")
+        .valueStream()
+        .anyMatch(mount -> Path.of(mount.path("Source").asText()).startsWith(directory));
   }
 
   private void renewCertificate() throws IOException {

@@ -65,12 +65,14 @@ class PrometheusFilesTest {
        {"ServiceID": "c", "NodeID": "3", "DesiredState": "running", "Status": {"State": "running"}}]
       """;
   private static final String PROMETHEUS =
-      "[{\"NetworkSettings\": {\"Networks\": {\"shared\": {}}}}]";
+      """
+      [{"Mounts": [{"Source": "%s"}], "NetworkSettings": {"Networks": {"shared": {}}}}]
+      """;
 
   private final ClusterCa ca = ClusterCa.create(new ClusterId("test"));
   private final Map<String, String> responses =
       new ConcurrentHashMap<>(
-          Map.of("nodes", NODES, "services", SERVICES, "tasks", TASKS, "json", PROMETHEUS));
+          Map.of("nodes", NODES, "services", SERVICES, "tasks", TASKS));
   @TempDir private Path directory;
   private BoundedHttpServer docker;
   private Instant now = Instant.now();
@@ -78,6 +80,7 @@ class PrometheusFilesTest {
 
   @BeforeEach
   void startDocker() throws IOException {
+    responses.put("json", PROMETHEUS.formatted(directory));
     docker =
         BoundedHttpServer.unix(
             socket(),
@@ -191,5 +194,12 @@ class PrometheusFilesTest {
   void rejectsRemovedNode() {
     nodeName = "pi9";
     assertEquals("status 403", assertThrows(IOException.class, this::update).getMessage());
+  }
+
+  @Test
+  void ignoresLabeledContainerThatDoesNotMountTheFiles() throws IOException {
+    responses.put("json", PROMETHEUS.formatted("/opt/docker/services/blog"));
+    update();
+    assertFalse(Files.exists(directory.resolve("services.json")));
   }
 }

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
+import org.personalcontainers.core.spec.IngressSpec;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ import org.personalcontainers.core.spec.tree.KeyPath;
  * @param protectedPaths directories on the cluster volumes that count as host paths
  */
 public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> protectedPaths) {
+  /** Marks the container for which the agent writes scrape targets and a client certificate. */
+  public static final String PROMETHEUS_LABEL = "org.personalcontainers.prometheus";
+
   /** Kubernetes' safe sysctls, and the listen backlog. */
   private static final Pattern SAFE_SYSCTL =
       Pattern.compile(
@@ -96,6 +100,9 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> pr
     ComposeLabels.of(service.child("sysctls")).keySet().stream()
         .filter(name -> !SAFE_SYSCTL.matcher(name).matches())
         .forEach(name -> found.add("sysctls: " + name + " is not a safe kernel parameter"));
+    Stream.of(IngressSpec.LABEL.value(), PROMETHEUS_LABEL)
+        .filter(ComposeLabels.of(service.child("labels"))::containsKey)
+        .forEach(name -> found.add("labels: " + name + " marks a container that the agent trusts"));
     text(service, "logging", "driver")
         .filter(driver -> !SAFE_LOG_DRIVERS.contains(driver))
         .ifPresent(driver -> found.add("logging: driver " + driver + " runs on the host"));

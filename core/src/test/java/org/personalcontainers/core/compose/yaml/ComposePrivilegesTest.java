@@ -52,6 +52,8 @@ class ComposePrivilegesTest {
           volumes: [d:/s] | volumes: {d: {driver: sshfs}} | d has a driver
           volumes: [d:/s] | volumes: {d: {external: true}} | d is external
           volumes: [d:/s] | volumes: {d: {name: nas_root}} | does not start with blog_
+          labels: [org.personalcontainers.ingress=true] | | labels: org.personalcontainers.ingress
+          labels: {org.personalcontainers.prometheus: true} | | labels: org.personalcontainers.prometheus
           cap_add: [SYS_ADMIN] | | cap_add: SYS_ADMIN
           sysctls: [net.ipv4.ip_forward=1] | | sysctls: net.ipv4.ip_forward
           sysctls: {kernel.msgmax: 1} | | sysctls: kernel.msgmax
