@@ -31,6 +31,7 @@ public record SpecStackSettings(
   private static final VariableName TRACING_URL = new VariableName("PCCTL_TRACING_URL");
   public static final String ADDRESS_PREFIX = "PCCTL_ADDRESS_";
   private static final SettingName DOMAIN = new SettingName("domain");
+  public static final VariableName DOMAIN_VARIABLE = variable(DOMAIN);
 
   public SpecStackSettings {
     settings = SortedCopies.copy(settings);
@@ -71,45 +72,42 @@ public record SpecStackSettings(
   }
 
   /**
-   * Also returns the variables that the file uses and that have no other value: the {@link
+   * Replaces the variables with those that the file uses and that have no other value: the {@link
    * #clusterVariables}, and for the ingress stack the URL of the tracing stack.
    *
-   * @param file the name of the compose file, which for a catalogue stack is its name
    * @param supplied the user's values
    */
-  public static SpecStackSettings of(
+  public SpecStackSettings withVariables(
       ClusterSpec spec,
       SortedMap<StackName, DesiredStack> desired,
       StackName stack,
-      String file,
       String text,
       VariableValues supplied) {
-    SpecStackSettings listed = of(spec, stack);
-    VariableValues explicit = VariableValues.merge(listed.values(), supplied);
-    SortedMap<VariableName, String> variables = clusterVariables(spec, stack, file);
+    VariableValues explicit = VariableValues.merge(new SpecStackSettings(settings).values(), supplied);
+    SortedMap<VariableName, String> current = clusterVariables(spec, stack);
     if (stack.equals(StackCatalogue.CORE_STACK)
         && desired.get(StackCatalogue.TRACING_STACK) instanceof DesiredStack.Running) {
-      variables.put(TRACING_URL, "http://tasks.tracing_jaeger:4318/v1/traces");
+      current.put(TRACING_URL, "http://tasks.tracing_jaeger:4318/v1/traces");
     }
-    variables
+    current
         .keySet()
         .removeIf(name -> !text.contains(name.value()) || explicit.find(name).isPresent());
-    return new SpecStackSettings(listed.settings, variables);
+    return new SpecStackSettings(settings, current);
   }
 
-  /** Returns the values that {@link #of} can supply to a file that is not known yet. */
+  /** Returns the values that {@link #withVariables} can supply to a file that is not known yet. */
   public static VariableValues defaults(ClusterSpec spec, StackName stack) {
-    return new SpecStackSettings(new TreeMap<>(), clusterVariables(spec, stack, stack.value()))
+    return new SpecStackSettings(new TreeMap<>(), clusterVariables(spec, stack))
         .values();
   }
 
   /**
-   * Describes the internal entry point and the fixed LAN addresses. A catalogue stack also gets the
-   * ingress domain, unless it is deployed under another name: two instances cannot share their host
-   * names.
+   * Describes the internal entry point and the fixed LAN addresses. A stack with the name of a
+   * catalogue stack also gets the ingress domain. An instance under another name does not, because
+   * two instances cannot share their host names.
    */
   private static SortedMap<VariableName, String> clusterVariables(
-      ClusterSpec spec, StackName stack, String file) {
+      ClusterSpec spec, StackName stack) {
     SortedMap<VariableName, String> variables = addressVariables(spec);
     spec.ingress()
         .internal()
@@ -119,10 +117,9 @@ public record SpecStackSettings(
               variables.put(INTERNAL_ADDRESS, InternalIngress.format(internal.addresses()));
               variables.put(INTERNAL_PORT, String.valueOf(internal.port()));
             });
-    if (file.equals(stack.value())
-        && !stack.equals(StackCatalogue.CORE_STACK)
-        && StackCatalogue.declares(file, variable(DOMAIN))) {
-      spec.ingress().domain().ifPresent(domain -> variables.put(variable(DOMAIN), domain.value()));
+    if (!stack.equals(StackCatalogue.CORE_STACK)
+        && StackCatalogue.declares(stack.value(), DOMAIN_VARIABLE)) {
+      spec.ingress().domain().ifPresent(domain -> variables.put(DOMAIN_VARIABLE, domain.value()));
     }
     return variables;
   }

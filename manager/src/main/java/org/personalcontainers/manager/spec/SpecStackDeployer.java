@@ -238,11 +238,10 @@ public record SpecStackDeployer(
       Optional<StackRevision> before,
       String cause) {
     SpecStackSettings specSettings =
-        SpecStackSettings.of(
+        SpecStackSettings.of(state.spec(), name).withVariables(
             state.spec(),
             state.stacks(),
             name,
-            request.file(),
             request.text(),
             new VariableValues(request.values()));
     Optional<StackStatus> existing = observed.apply(name);

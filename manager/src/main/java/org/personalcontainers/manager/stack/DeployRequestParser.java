@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.stack;
 
+import java.util.Objects;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,10 @@ public record DeployRequestParser(
   }
 
   public Parsed parse(DeployStackRequest request, ClusterSpec spec, Attribution attribution) {
+    if (specSettings.variables().containsKey(SpecStackSettings.DOMAIN_VARIABLE)
+        && StackExtensions.mentionsRegistryLogin(request.text())) {
+      return parseWithFixedDomain(request, spec, attribution);
+    }
     LocalBindPlan binds = new LocalBindPlan(name, spec);
     Map<DocumentName, String> largeFiles = new TreeMap<>();
     checkNoConflictWithSpec(request);
@@ -110,6 +116,25 @@ public record DeployRequestParser(
             passwords.generated());
       }
     };
+  }
+
+  /**
+   * Stores the ingress domain as if the user had set it. A registry's domain is part of image names,
+   * so it must not follow later changes.
+   */
+  private Parsed parseWithFixedDomain(
+      DeployStackRequest request, ClusterSpec spec, Attribution attribution) {
+    SortedMap<VariableName, String> variables = new TreeMap<>(specSettings.variables());
+    SortedMap<VariableName, VariableValue> values = new TreeMap<>(request.values());
+    VariableName domain = SpecStackSettings.DOMAIN_VARIABLE;
+    values.put(domain, new VariableValue.Plain(Objects.requireNonNull(variables.remove(domain))));
+    SpecStackSettings others = new SpecStackSettings(specSettings.settings(), variables);
+    return new DeployRequestParser(repository, name, others, previous, placement)
+        .parse(
+            new DeployStackRequest(
+                request.file(), request.text(), values, request.files(), request.binds(), request.compression()),
+            spec,
+            attribution);
   }
 
   /**

@@ -28,7 +28,7 @@ import org.personalcontainers.manager.user.UserRequestException;
 
 /**
  * Reserves privileged stacks for admins: the ingress stacks, and stacks with settings that give
- * access to the host. Every check passes for an admin.
+ * access to the host or log the cluster in to a registry. Every check passes for an admin.
  */
 public record StackAuthorizer(Caller caller, ClusterState state, StackRepository stacks) {
   private static final int MAX_PROBLEMS = 20;
@@ -49,6 +49,7 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
     SortedSet<StackName> names = new TreeSet<>(state.stacks().keySet());
     names.addAll(StackCatalogue.INGRESS_STACKS);
     names.add(StackCatalogue.TRACING_STACK);
+    names.add(name);
     for (StackName other : names) {
       if (other.equals(name)) {
         reject(
@@ -72,12 +73,12 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
     }
   }
 
-  /** Checks that the caller can run this content. */
-  public void checkContent(StackName name, RenderedStack content) {
+  /** Checks that the caller can run this revision. */
+  public void checkContent(StackName name, StackRevision revision) {
     if (caller.role() != UserRole.ADMIN) {
       reject(
           "running stack \"" + name + "\"",
-          privileges(name).find(content),
+          privileges(name, revision).toList(),
           "remove these settings, or ask an admin to deploy the stack; see docs/guides/users.md");
     }
   }
@@ -109,32 +110,47 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
     }
   }
 
+  boolean isPrivileged(StackName name) {
+    return !currentPrivileges(name).isEmpty();
+  }
+
   private List<String> currentPrivileges(StackName name) {
     if (name.equals(StackCatalogue.TRACING_STACK)) {
       return List.of("the tracing stack receives the URL of every request to the ingress");
     }
+    if (new StackPasswords(stacks, name).areRetainedForAdmins()) {
+      return List.of("the passwords of a removed privileged stack are kept under the name " + name);
+    }
     return StackCatalogue.INGRESS_STACKS.contains(name)
         ? List.of("the " + name + " stack runs the cluster's ingress")
-        : currentContent(name)
-            .flatMap(content -> privileges(name).find(content).stream())
+        : currentRevision(name)
+            .flatMap(revision -> privileges(name, revision))
             .distinct()
             .toList();
   }
 
-  private Stream<RenderedStack> currentContent(StackName name) {
+  private Stream<String> privileges(StackName name, StackRevision revision) {
+    return Stream.concat(
+        privileges(name).find(content(name, revision)).stream(),
+        revision.registryLogin(name).stream()
+            .map(login -> "x-registry-login: logs the cluster in to " + login.registry()));
+  }
+
+  private Stream<StackRevision> currentRevision(StackName name) {
     Optional<ContentHash> content =
         switch (state.stacks().getOrDefault(name, new DesiredStack.Removed())) {
           case DesiredStack.Running run -> Optional.of(run.content());
           case DesiredStack.Stopped stopped -> Optional.of(stopped.content());
           case DesiredStack.Removed _ -> Optional.empty();
         };
-    return content.flatMap(hash -> stacks.current(name, hash)).stream()
-        .map(
-            revision ->
-                stacks
-                    .resolveSecrets(name, revision)
-                    .map(SecretReferences.Resolved::stack)
-                    .orElse(revision.stack()));
+    return content.flatMap(hash -> stacks.current(name, hash)).stream();
+  }
+
+  private RenderedStack content(StackName name, StackRevision revision) {
+    return stacks
+        .resolveSecrets(name, revision)
+        .map(SecretReferences.Resolved::stack)
+        .orElse(revision.stack());
   }
 
   /** The private directory and the directories of the ingress are reserved for admins. */
@@ -146,7 +162,7 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
       }
     }
     StackCatalogue.INGRESS_STACKS.stream()
-        .flatMap(this::currentContent)
+        .flatMap(ingress -> currentRevision(ingress).map(revision -> content(ingress, revision)))
         .map(ComposePrivileges::bindSources)
         .forEach(reserved::addAll);
     return new ComposePrivileges(state.spec(), name, reserved);

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.stack;
 
+import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StoredDefault;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.api.StackPasswordList;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -29,8 +30,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  */
 public record StackPasswords(StackRepository repository, StackName stack) {
   private static final String KIND = "stack-passwords";
-  private static final JsonCodec<StackPasswordList> CODEC =
-      JsonCodec.stored(StackPasswordList.class);
+  private static final JsonCodec<Retained> CODEC = JsonCodec.stored(Retained.class);
   private static final String CHARACTERS =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
   private static final int LENGTH = 24;
@@ -39,6 +39,23 @@ public record StackPasswords(StackRepository repository, StackName stack) {
   private static final int MAX_PASSWORDS = 32;
 
   private static final SecureRandom RANDOM = new SecureRandom();
+
+  /**
+   * The passwords of a removed stack.
+   *
+   * @param privileged whether only an admin could change the stack
+   */
+  public record Retained(
+      SortedMap<VariableName, String> passwords, @StoredDefault("true") boolean privileged) {
+    public Retained {
+      passwords = SortedCopies.copy(passwords);
+    }
+
+    @Override
+    public String toString() {
+      return "Retained" + passwords.keySet();
+    }
+  }
 
   /**
    * The passwords of one deployment.
@@ -149,12 +166,17 @@ public record StackPasswords(StackRepository repository, StackName stack) {
         .orElseGet(Collections::emptySortedMap);
   }
 
+  /** Any file that is deployed under the stack's name can read the retained passwords. */
+  boolean areRetainedForAdmins() {
+    return document().filter(stored -> CODEC.read(stored.content().bytes()).privileged()).isPresent();
+  }
+
   private Optional<StoredDocument> document() {
     return Optional.ofNullable(repository.documents().get(DocumentName.of(KIND, stack)));
   }
 
   /** Returns the write that keeps the revision's passwords, or none if it has no passwords. */
-  List<DocumentWrite> retain(StackRevision revision) {
+  List<DocumentWrite> retain(StackRevision revision, boolean privileged) {
     SortedMap<VariableName, String> passwords = of(Optional.of(revision));
     return passwords.isEmpty()
         ? List.of()
@@ -162,6 +184,6 @@ public record StackPasswords(StackRepository repository, StackName stack) {
             new DocumentWrite.Put(
                 DocumentName.of(KIND, stack),
                 document().map(StoredDocument::revision).orElse(DocumentWrite.ABSENT),
-                DocumentContent.of(CODEC.write(new StackPasswordList(passwords)))));
+                DocumentContent.of(CODEC.write(new Retained(passwords, privileged)))));
   }
 }

@@ -12,7 +12,7 @@ import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
 
-/** Stops and starts one stack without changing its stored revisions. */
+/** Stops and starts one stack. A start adds a revision only if the cluster's variables changed. */
 public record StackStartStop(ApiContext context, StackUpdater updater) {
   private static final String FAILED_DEPLOY_WARNING =
       "the last deployment failed, so starting the stack again will use the revision that is"
@@ -66,11 +66,28 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
       case DesiredStack.Running run ->
           new DeployStackResult(
               updater.name(), Outcome.UNCHANGED, run.content(), List.of(), scaledToZeroWarnings());
-      case DesiredStack.Stopped stopped -> {
-        DesiredStack.Running run = desiredAfterStart(stopped);
-        yield setDesired(run, stopped.content(), updater.lookup().changes(run), apiRequest);
-      }
+      case DesiredStack.Stopped stopped -> startStopped(stopped, apiRequest);
     };
+  }
+
+  private DeployStackResult startStopped(DesiredStack.Stopped stopped, RequestContext apiRequest)
+      throws InterruptedException {
+    int next = StackRepository.of(context).nextNumber(updater.name());
+    StackRevision stored = revision(StackRepository.of(context), stopped.content());
+    RestoredRevision restored = RestoredRevision.of(context, updater.name(), stored);
+    if (restored.isRendered()) {
+      StackRevision revision =
+          restored
+              .revision()
+              .redeployed(next, stored.position(), context.clock().instant(), apiRequest.actor())
+              .withCause("start");
+      return updater.submit(revision, restored.files(), List.of(), apiRequest);
+    }
+    DesiredStack.Running run = desiredAfterStart(stopped, stored);
+    DeployStackResult change =
+        setDesired(run, stopped.content(), updater.lookup().changes(run), apiRequest);
+    return new DeployStackResult(
+        change.stack(), change.outcome(), change.content(), change.services(), restored.warnings());
   }
 
   private List<String> scaledToZeroWarnings() {
@@ -84,12 +101,10 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
         .toList();
   }
 
-  private DesiredStack.Running desiredAfterStart(DesiredStack.Stopped stopped) {
-    StackRepository stackRepository = StackRepository.of(context);
-    StackRevision revision = revision(stackRepository, stopped.content());
+  private DesiredStack.Running desiredAfterStart(DesiredStack.Stopped stopped, StackRevision revision) {
     return updater
         .lookup()
-        .desired(updater.resolveSecrets(stackRepository, revision))
+        .desired(updater.resolveSecrets(StackRepository.of(context), revision))
         .withSettings(stopped.settings())
         .withLastGoodRevision(Optional.of(revision.number()))
         .withGate(HealthGate.pending(Optional.empty()));

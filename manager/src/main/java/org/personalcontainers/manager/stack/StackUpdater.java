@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.stack;
 
+import org.personalcontainers.manager.store.DocumentName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
-import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -50,9 +50,6 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     StackAuthorizer.of(context, apiRequest).checkChange(name);
     DeployRequestParser.Parsed parsed =
         parser(request).parse(request, context.state().spec(), context.attribution(apiRequest));
-    if (parsed.revision().registryLogin(name).isPresent()) {
-      apiRequest.caller().require(UserRole.ADMIN, "deploying a stack with x-registry-login");
-    }
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = new ArrayList<>(parsed.warnings());
     warnings.addAll(
@@ -141,11 +138,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return new DeployRequestParser(
         StackRepository.of(context),
         name,
-        SpecStackSettings.of(
+        specSettings().withVariables(
             context.state().spec(),
             context.state().stacks(),
             name,
-            request.file(),
             request.text(),
             supplied),
         current,
@@ -174,16 +170,29 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                         "to deploy another file, run: pcctl stack deploy FILE --name " + name));
     // If only a secret caused the failure, the file is good and must stay a rollback target.
     int position = retention.hasSecretFailed() ? next : target.position();
+    RestoredRevision restored = RestoredRevision.of(context, name, target);
+    List<String> warnings = new ArrayList<>(restored.warnings());
+    target
+        .rollbackReason()
+        .map(reason -> "revision " + target.number() + " was rolled back earlier: " + reason)
+        .ifPresent(warnings::add);
     return submit(
-        target
+        restored
+            .revision()
             .redeployed(next, position, context.clock().instant(), apiRequest.actor())
             .withCause("rollback to " + target.number()),
-        target
-            .rollbackReason()
-            .map(reason -> "revision " + target.number() + " was rolled back earlier: " + reason)
-            .stream()
-            .toList(),
+        restored.files(),
+        warnings,
         apiRequest);
+  }
+
+  /** Stores the revision's large files first. */
+  DeployStackResult submit(
+      StackRevision revision, Map<DocumentName, String> files, List<String> warnings, RequestContext apiRequest)
+      throws InterruptedException {
+    return files.isEmpty() || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN
+        ? submit(revision, warnings, apiRequest)
+        : new StackFileWriter(context).commitWith(files, () -> submit(revision, warnings, apiRequest));
   }
 
   /** Throws if the revision is not stored. */
@@ -226,7 +235,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     int end = position;
     for (StackRevision revision : StackRepository.of(context).distinctRevisions(name)) {
       if (revision.number() < end && revision.rollbackReason().isEmpty()) {
-        if (current.filter(revision::runsLike).isEmpty()) {
+        if (current.filter(revision::runsLike).isEmpty()
+            && current.filter(RestoredRevision.of(context, name, revision).revision()::runsLike).isEmpty()) {
           return Optional.of(revision);
         }
         end = Math.min(end, revision.position());
@@ -308,7 +318,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       StackRevision revision, List<String> warnings, RequestContext apiRequest)
       throws InterruptedException {
     SecretReferences.Resolved resolved = resolveSecrets(StackRepository.of(context), revision);
-    StackAuthorizer.of(context, apiRequest).checkContent(name, resolved.stack());
+    StackAuthorizer.of(context, apiRequest).checkContent(name, revision);
     DesiredStack.Running desired =
         lookup.desired(resolved).withSettings(revision.specSettings().content());
     List<DeployStackResult.Service> services = withFields(lookup.changes(desired), revision);
@@ -425,9 +435,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     RetainedDataWarnings data = new RetainedDataWarnings(context.state().spec());
     Optional<StackRevision> withData = currentRevision().filter(last -> !data.of(last).isEmpty());
     withData.map(data::of).ifPresent(warnings::addAll);
+    boolean privileged = StackAuthorizer.of(context, apiRequest).isPrivileged(name);
     List<DocumentWrite> passwords =
         withData
-            .map(new StackPasswords(StackRepository.of(context), name)::retain)
+            .map(last -> new StackPasswords(StackRepository.of(context), name).retain(last, privileged))
             .orElse(List.of());
     if (!passwords.isEmpty()) {
       warnings.add("the stack's passwords are kept too, so that a new deployment can use the data");

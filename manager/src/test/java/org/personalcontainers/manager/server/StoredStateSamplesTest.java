@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.manager.store.Eventually.eventually;
 
+import org.personalcontainers.manager.stack.StackPasswords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.api.RevisionList;
-import org.personalcontainers.core.api.StackPasswordList;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.JsonText;
@@ -84,7 +84,7 @@ final class StoredStateSamplesTest {
           json("secret", SecretRecord.class),
           json("stack", StackRevision.class),
           text("stack-file", GzipCodec::decode),
-          json("stack-passwords", StackPasswordList.class),
+          json("stack-passwords", StackPasswords.Retained.class),
           json("user", UserRecord.class),
           json("vault", EncryptionMarker.class),
           json("volume-pins", VolumePins.StoredPins.class));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -66,11 +67,62 @@ class InternalIngressSpecTest {
   }
 
   @Test
-  void reportsAdminToolThatRollbackMadePublic() throws IOException, InterruptedException {
+  void rollbackRestoresPreviousFileWithCurrentEntryPoint() throws IOException, InterruptedException {
+    fixture.deploy("tool", TOOL.formatted(ADMIN).replace("image: tool", "image: old"), Map.of());
     fixture.deploy("tool", TOOL.formatted(ADMIN), Map.of());
     fixture.applySpec(INTERNAL);
-    fixture.perform("tool", "rollback");
+
+    assertEquals(200, fixture.perform("tool", "rollback").status());
+    assertEntryPoint("internal");
+    assertTrue(fixture.storedRevisions("tool").getFirst().contains("image: old"));
+    assertFalse(fixture.warnings().contains("stack tool"), fixture.warnings());
+  }
+
+  @Test
+  void startUsesCurrentEntryPoint() throws IOException, InterruptedException {
+    fixture.deploy("tool", TOOL.formatted(ADMIN), Map.of());
+    fixture.perform("tool", "stop");
+    fixture.applySpec(INTERNAL);
+
+    assertEquals(200, fixture.perform("tool", "start").status());
+    assertEntryPoint("internal");
+    assertFalse(fixture.warnings().contains("stack tool"), fixture.warnings());
+  }
+
+  @Test
+  void startAndRollbackWarnIfFileCannotBeRenderedAgain() throws IOException, InterruptedException {
+    // This is valid only without the internal entry point.
+    String text = TOOL.formatted(ADMIN) + "      replicas: ${PCCTL_INTERNAL_ADDRESS:-1}\n";
+    fixture.deploy("tool", text, Map.of());
+    fixture.deploy("tool", text.replace("image: tool", "image: new"), Map.of());
+    fixture.perform("tool", "stop");
+    fixture.applySpec(INTERNAL);
+
+    for (String action : List.of("start", "rollback")) {
+      String body = new String(fixture.perform("tool", action).body(), StandardCharsets.UTF_8);
+      assertTrue(body.contains("may be public; to update them, run: pcctl stack deploy"), body);
+    }
     assertWarns("the ingress section of cluster.yml has changed since it was deployed");
+  }
+
+  @Test
+  void copyOfCatalogueStackGetsIngressDomain() throws IOException, InterruptedException {
+    fixture.applySpec("ingress: {domain: home.example.org}\n");
+    String copy = "x-settings: {DOMAIN: {type: domain}}\n" + TOOL.formatted(ADMIN).replace("example.org", "${DOMAIN}");
+
+    assertEquals(200, fixture.deploy("netdata", copy, Map.of()).status());
+    assertTrue(fixture.storedRevisions("netdata").getFirst().contains("tool.home.example.org"));
+  }
+
+  @Test
+  void registryKeepsItsFirstDomain() throws IOException, InterruptedException {
+    fixture.applySpec("stacks: {registry: {}}\ningress: {domain: old.example.org}\n");
+    fixture.applySpec("stacks: {registry: {set: {gc_hour: 5}}}\ningress: {domain: new.example.org}\n");
+
+    List<String> revisions = fixture.storedRevisions("registry");
+    assertEquals(2, revisions.size());
+    assertTrue(revisions.getFirst().contains("registry.old.example.org"), revisions.getFirst());
+    assertFalse(fixture.warnings().contains("stack registry"), fixture.warnings());
   }
 
   @Test

@@ -17,6 +17,7 @@ class DeployerStacksTest {
   private static final String PLAIN = "services:\n  web:\n    image: nginx\n";
   private static final String PRIVILEGED = PLAIN + "    cap_add: [NET_ADMIN]\n";
   private static final String SECRET = "    secrets: [db]\nsecrets: {db: {external: true}}\n";
+  private static final String LOGIN = "x-registry-login: {registry: ghcr.io, username: a, password: b}\n";
   private static final String BIND = PLAIN + "    volumes: [\"${DIR}:/data\"]\n";
 
   private final StackApiFixture stacks = new StackApiFixture();
@@ -72,8 +73,40 @@ class DeployerStacksTest {
   @Test
   void cannotLogClusterInToRegistry() throws InterruptedException {
     becomeDeployer();
-    String login = "x-registry-login: {registry: ghcr.io, username: a, password: b}\n";
-    assertEquals(403, stacks.deploy("shop", PLAIN + login, Map.of()).status());
+    assertEquals(403, stacks.deploy("shop", PLAIN + LOGIN, Map.of()).status());
+  }
+
+  @Test
+  void cannotChangeOrRestoreStackWithRegistryLogin() throws InterruptedException {
+    stacks.deploy("images", PLAIN + LOGIN, Map.of());
+    stacks.deploy("shop", PLAIN + LOGIN, Map.of());
+    stacks.deploy("shop", PLAIN.replace("nginx", "httpd"), Map.of());
+    becomeDeployer();
+
+    assertEquals(403, stacks.deploy("images", PLAIN, Map.of()).status());
+    assertEquals(403, stacks.perform("images", "stop").status());
+    assertEquals(403, stacks.remove("images").status());
+    assertEquals(403, stacks.perform("shop", "rollback").status());
+  }
+
+  @Test
+  void cannotUseRetainedPasswordOfPrivilegedStack() throws InterruptedException {
+    String data =
+        """
+            environment: {PASSWORD: "${PASSWORD}"}
+            volumes: [data:/data]
+        volumes: {data: {}}
+        x-settings: {PASSWORD: {type: password}}
+        """;
+    assertEquals(200, stacks.deploy("vpn", PRIVILEGED + data, Map.of()).status());
+    assertEquals(200, stacks.deploy("shop", PLAIN + data, Map.of()).status());
+    stacks.remove("vpn");
+    stacks.remove("shop");
+    stacks.executePlan();
+    becomeDeployer();
+
+    assertEquals(403, stacks.deploy("vpn", PLAIN + data, Map.of()).status());
+    assertEquals(200, stacks.deploy("shop", PLAIN + data, Map.of()).status());
   }
 
   @Test

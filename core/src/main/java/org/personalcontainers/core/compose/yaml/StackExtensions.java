@@ -37,9 +37,13 @@ public final class StackExtensions {
 
   /** Returns the login that the cluster has while the stack is deployed. Its ID is empty. */
   public static Optional<RegistryCredential> registryLogin(String text, VariableValues values) {
-    return text.contains(REGISTRY_LOGIN)
+    return mentionsRegistryLogin(text)
         ? read(text, values, value -> value, StackExtensions::parseLogin)
         : Optional.empty();
+  }
+
+  public static boolean mentionsRegistryLogin(String text) {
+    return text.contains(REGISTRY_LOGIN);
   }
 
   static void validate(
