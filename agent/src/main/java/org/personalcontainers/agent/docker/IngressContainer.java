@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.docker;
 
-import org.personalcontainers.core.compose.StackCatalogue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.status.CachedFact;
@@ -52,11 +52,12 @@ public final class IngressContainer {
   }
 
   /**
-   * Any image can have the ingress label. Docker sets the service name itself, and only an admin can
-   * use the name of an ingress stack as its prefix.
+   * Any image can have the ingress label. Docker sets the service name itself, and only an admin
+   * can use the name of an ingress stack as its prefix.
    */
   private static boolean isInIngressStack(JsonNode container) {
     String service = container.path("Labels").path("com.docker.swarm.service.name").asText();
-    return StackCatalogue.INGRESS_STACKS.stream().anyMatch(stack -> service.startsWith(stack + "_"));
+    return StackCatalogue.INGRESS_STACKS.stream()
+        .anyMatch(stack -> service.startsWith(stack + "_"));
   }
 }

@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.prometheus;
 
-import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +20,7 @@ import java.util.function.Supplier;
 import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.agent.docker.DockerApiResponse;
 import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint.DiscoveryFiles;
+import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -123,7 +123,7 @@ public record PrometheusFiles(
   private Optional<Set<String>> prometheusNetworks() {
     String path = DockerApiClient.filtered("/containers/json", "label", List.of(LABEL));
     if (!(new DockerApiClient(dockerSocket, TIMEOUT).get(path)
-            instanceof DockerApiResponse.Ok(JsonNode containers))) {
+        instanceof DockerApiResponse.Ok(JsonNode containers))) {
       return Optional.empty();
     }
     List<JsonNode> trusted = containers.valueStream().filter(this::mountsFiles).toList();

@@ -23,7 +23,9 @@ class IngressContainerTest {
   @Test
   void ignoresLabeledContainerOfAnotherStack(@TempDir Path directory) throws Exception {
     Path socket = directory.resolve("docker.sock");
-    String labeled = DockerApiClient.filtered("/containers/json", "label", List.of("org.personalcontainers.ingress=true"));
+    String labeled =
+        DockerApiClient.filtered(
+            "/containers/json", "label", List.of("org.personalcontainers.ingress=true"));
     try (FakeDockerDaemon daemon = new FakeDockerDaemon(socket)) {
       daemon
           .stub("GET " + labeled, 200, CONTAINERS)

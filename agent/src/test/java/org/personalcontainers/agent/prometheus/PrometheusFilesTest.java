@@ -71,8 +71,7 @@ class PrometheusFilesTest {
 
   private final ClusterCa ca = ClusterCa.create(new ClusterId("test"));
   private final Map<String, String> responses =
-      new ConcurrentHashMap<>(
-          Map.of("nodes", NODES, "services", SERVICES, "tasks", TASKS));
+      new ConcurrentHashMap<>(Map.of("nodes", NODES, "services", SERVICES, "tasks", TASKS));
   @TempDir private Path directory;
   private BoundedHttpServer docker;
   private Instant now = Instant.now();

@@ -83,7 +83,8 @@ public record SpecStackSettings(
       StackName stack,
       String text,
       VariableValues supplied) {
-    VariableValues explicit = VariableValues.merge(new SpecStackSettings(settings).values(), supplied);
+    VariableValues explicit =
+        VariableValues.merge(new SpecStackSettings(settings).values(), supplied);
     SortedMap<VariableName, String> current = clusterVariables(spec, stack);
     if (stack.equals(StackCatalogue.CORE_STACK)
         && desired.get(StackCatalogue.TRACING_STACK) instanceof DesiredStack.Running) {
@@ -97,8 +98,7 @@ public record SpecStackSettings(
 
   /** Returns the values that {@link #withVariables} can supply to a file that is not known yet. */
   public static VariableValues defaults(ClusterSpec spec, StackName stack) {
-    return new SpecStackSettings(new TreeMap<>(), clusterVariables(spec, stack))
-        .values();
+    return new SpecStackSettings(new TreeMap<>(), clusterVariables(spec, stack)).values();
   }
 
   /**

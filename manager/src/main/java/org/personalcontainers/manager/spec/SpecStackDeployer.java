@@ -238,12 +238,13 @@ public record SpecStackDeployer(
       Optional<StackRevision> before,
       String cause) {
     SpecStackSettings specSettings =
-        SpecStackSettings.of(state.spec(), name).withVariables(
-            state.spec(),
-            state.stacks(),
-            name,
-            request.text(),
-            new VariableValues(request.values()));
+        SpecStackSettings.of(state.spec(), name)
+            .withVariables(
+                state.spec(),
+                state.stacks(),
+                name,
+                request.text(),
+                new VariableValues(request.values()));
     Optional<StackStatus> existing = observed.apply(name);
     StackRevisionRetention retention =
         new StackRevisionRetention(repository, name, existing, observed, state.stacks());

@@ -1,10 +1,9 @@
 package org.personalcontainers.manager.stack;
 
-import java.util.Objects;
-import org.personalcontainers.core.compose.yaml.StackExtensions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,6 +25,7 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
@@ -119,8 +119,8 @@ public record DeployRequestParser(
   }
 
   /**
-   * Stores the ingress domain as if the user had set it. A registry's domain is part of image names,
-   * so it must not follow later changes.
+   * Stores the ingress domain as if the user had set it. A registry's domain is part of image
+   * names, so it must not follow later changes.
    */
   private Parsed parseWithFixedDomain(
       DeployStackRequest request, ClusterSpec spec, Attribution attribution) {
@@ -132,7 +132,12 @@ public record DeployRequestParser(
     return new DeployRequestParser(repository, name, others, previous, placement)
         .parse(
             new DeployStackRequest(
-                request.file(), request.text(), values, request.files(), request.binds(), request.compression()),
+                request.file(),
+                request.text(),
+                values,
+                request.files(),
+                request.binds(),
+                request.compression()),
             spec,
             attribution);
   }

@@ -21,7 +21,10 @@ import org.personalcontainers.manager.store.DocumentName;
  * @param files the documents that must be stored before the revision
  */
 record RestoredRevision(
-    StackRevision revision, boolean isRendered, Map<DocumentName, String> files, List<String> warnings) {
+    StackRevision revision,
+    boolean isRendered,
+    Map<DocumentName, String> files,
+    List<String> warnings) {
 
   /** Only warns if rendering fails, for example because it needs files from the user's machine. */
   static RestoredRevision of(ApiContext context, StackName name, StackRevision stored) {
@@ -34,11 +37,16 @@ record RestoredRevision(
       return new RestoredRevision(stored, false, Map.of(), List.of());
     }
     DeployStackRequest request =
-        new DeployStackRequest(stored.file(), stored.text(), stored.values().byName(), new TreeMap<>());
+        new DeployStackRequest(
+            stored.file(), stored.text(), stored.values().byName(), new TreeMap<>());
     try {
       DeployRequestParser.Parsed parsed =
           new DeployRequestParser(
-                  StackRepository.of(context), name, settings, Optional.of(stored), VolumePlacement.of(context))
+                  StackRepository.of(context),
+                  name,
+                  settings,
+                  Optional.of(stored),
+                  VolumePlacement.of(context))
               .parse(request, state.spec(), new Attribution(stored.by(), stored.at()));
       return new RestoredRevision(
           parsed.revision().withOverrides(stored.overrides()), true, parsed.files(), List.of());

@@ -123,10 +123,7 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
     }
     return StackCatalogue.INGRESS_STACKS.contains(name)
         ? List.of("the " + name + " stack runs the cluster's ingress")
-        : currentRevision(name)
-            .flatMap(revision -> privileges(name, revision))
-            .distinct()
-            .toList();
+        : currentRevision(name).flatMap(revision -> privileges(name, revision)).distinct().toList();
   }
 
   private Stream<String> privileges(StackName name, StackRevision revision) {

@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.stack;
 
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StoredDefault;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +14,9 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
@@ -168,7 +168,9 @@ public record StackPasswords(StackRepository repository, StackName stack) {
 
   /** Any file that is deployed under the stack's name can read the retained passwords. */
   boolean areRetainedForAdmins() {
-    return document().filter(stored -> CODEC.read(stored.content().bytes()).privileged()).isPresent();
+    return document()
+        .filter(stored -> CODEC.read(stored.content().bytes()).privileged())
+        .isPresent();
   }
 
   private Optional<StoredDocument> document() {

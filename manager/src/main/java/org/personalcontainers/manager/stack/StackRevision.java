@@ -289,7 +289,8 @@ public record StackRevision(
    */
   public boolean hasOutdatedVariables(
       ClusterSpec spec, SortedMap<StackName, DesiredStack> desired, StackName name) {
-    return !SpecStackSettings.of(spec, name).withVariables(spec, desired, name, text, values())
+    return !SpecStackSettings.of(spec, name)
+        .withVariables(spec, desired, name, text, values())
         .variables()
         .equals(specSettings.variables());
   }

@@ -101,7 +101,8 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
         .toList();
   }
 
-  private DesiredStack.Running desiredAfterStart(DesiredStack.Stopped stopped, StackRevision revision) {
+  private DesiredStack.Running desiredAfterStart(
+      DesiredStack.Stopped stopped, StackRevision revision) {
     return updater
         .lookup()
         .desired(updater.resolveSecrets(StackRepository.of(context), revision))

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.stack;
 
-import org.personalcontainers.manager.store.DocumentName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +34,7 @@ import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.history.LineDiff;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
 
 /** Deploys, rolls back and removes one stack. */
@@ -138,12 +138,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return new DeployRequestParser(
         StackRepository.of(context),
         name,
-        specSettings().withVariables(
-            context.state().spec(),
-            context.state().stacks(),
-            name,
-            request.text(),
-            supplied),
+        specSettings()
+            .withVariables(
+                context.state().spec(), context.state().stacks(), name, request.text(), supplied),
         current,
         VolumePlacement.of(context));
   }
@@ -188,11 +185,15 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
 
   /** Stores the revision's large files first. */
   DeployStackResult submit(
-      StackRevision revision, Map<DocumentName, String> files, List<String> warnings, RequestContext apiRequest)
+      StackRevision revision,
+      Map<DocumentName, String> files,
+      List<String> warnings,
+      RequestContext apiRequest)
       throws InterruptedException {
     return files.isEmpty() || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN
         ? submit(revision, warnings, apiRequest)
-        : new StackFileWriter(context).commitWith(files, () -> submit(revision, warnings, apiRequest));
+        : new StackFileWriter(context)
+            .commitWith(files, () -> submit(revision, warnings, apiRequest));
   }
 
   /** Throws if the revision is not stored. */
@@ -236,7 +237,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     for (StackRevision revision : StackRepository.of(context).distinctRevisions(name)) {
       if (revision.number() < end && revision.rollbackReason().isEmpty()) {
         if (current.filter(revision::runsLike).isEmpty()
-            && current.filter(RestoredRevision.of(context, name, revision).revision()::runsLike).isEmpty()) {
+            && current
+                .filter(RestoredRevision.of(context, name, revision).revision()::runsLike)
+                .isEmpty()) {
           return Optional.of(revision);
         }
         end = Math.min(end, revision.position());
@@ -438,7 +441,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     boolean privileged = StackAuthorizer.of(context, apiRequest).isPrivileged(name);
     List<DocumentWrite> passwords =
         withData
-            .map(last -> new StackPasswords(StackRepository.of(context), name).retain(last, privileged))
+            .map(
+                last ->
+                    new StackPasswords(StackRepository.of(context), name).retain(last, privileged))
             .orElse(List.of());
     if (!passwords.isEmpty()) {
       warnings.add("the stack's passwords are kept too, so that a new deployment can use the data");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.manager.store.Eventually.eventually;
 
-import org.personalcontainers.manager.stack.StackPasswords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +38,7 @@ import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.registry.ImageUpdateRecord;
 import org.personalcontainers.manager.registry.RegistryLoginRecord;
 import org.personalcontainers.manager.stack.SecretRecord;
+import org.personalcontainers.manager.stack.StackPasswords;
 import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.manager.stack.VolumePins;
 import org.personalcontainers.manager.store.DocumentContent;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,8 @@ class InternalIngressSpecTest {
   }
 
   @Test
-  void rollbackRestoresPreviousFileWithCurrentEntryPoint() throws IOException, InterruptedException {
+  void rollbackRestoresPreviousFileWithCurrentEntryPoint()
+      throws IOException, InterruptedException {
     fixture.deploy("tool", TOOL.formatted(ADMIN).replace("image: tool", "image: old"), Map.of());
     fixture.deploy("tool", TOOL.formatted(ADMIN), Map.of());
     fixture.applySpec(INTERNAL);
@@ -108,7 +109,9 @@ class InternalIngressSpecTest {
   @Test
   void copyOfCatalogueStackGetsIngressDomain() throws IOException, InterruptedException {
     fixture.applySpec("ingress: {domain: home.example.org}\n");
-    String copy = "x-settings: {DOMAIN: {type: domain}}\n" + TOOL.formatted(ADMIN).replace("example.org", "${DOMAIN}");
+    String copy =
+        "x-settings: {DOMAIN: {type: domain}}\n"
+            + TOOL.formatted(ADMIN).replace("example.org", "${DOMAIN}");
 
     assertEquals(200, fixture.deploy("netdata", copy, Map.of()).status());
     assertTrue(fixture.storedRevisions("netdata").getFirst().contains("tool.home.example.org"));
@@ -117,7 +120,8 @@ class InternalIngressSpecTest {
   @Test
   void registryKeepsItsFirstDomain() throws IOException, InterruptedException {
     fixture.applySpec("stacks: {registry: {}}\ningress: {domain: old.example.org}\n");
-    fixture.applySpec("stacks: {registry: {set: {gc_hour: 5}}}\ningress: {domain: new.example.org}\n");
+    fixture.applySpec(
+        "stacks: {registry: {set: {gc_hour: 5}}}\ningress: {domain: new.example.org}\n");
 
     List<String> revisions = fixture.storedRevisions("registry");
     assertEquals(2, revisions.size());

@@ -17,7 +17,8 @@ class DeployerStacksTest {
   private static final String PLAIN = "services:\n  web:\n    image: nginx\n";
   private static final String PRIVILEGED = PLAIN + "    cap_add: [NET_ADMIN]\n";
   private static final String SECRET = "    secrets: [db]\nsecrets: {db: {external: true}}\n";
-  private static final String LOGIN = "x-registry-login: {registry: ghcr.io, username: a, password: b}\n";
+  private static final String LOGIN =
+      "x-registry-login: {registry: ghcr.io, username: a, password: b}\n";
   private static final String BIND = PLAIN + "    volumes: [\"${DIR}:/data\"]\n";
 
   private final StackApiFixture stacks = new StackApiFixture();

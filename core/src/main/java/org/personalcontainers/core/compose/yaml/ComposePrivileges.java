@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose.yaml;
 
-import org.personalcontainers.core.spec.IngressSpec;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import org.personalcontainers.core.compose.ServicePort.Range;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.KeyPath;
