@@ -93,10 +93,12 @@ final class TelemetryImages {
             new ImagePart.DebianPackage(
                 "netdata-core",
                 "1.37.1",
-                unchanged(
-                    "/usr/sbin/netdata",
-                    "/usr/lib/netdata/conf.d",
-                    "/usr/lib/netdata/plugins.d/system-info.sh")),
+                unchanged("/usr/sbin/netdata", "/usr/lib/netdata/conf.d")),
+            // Netdata crashes on streaming without this script.
+            new ImagePart.DebianPackage(
+                "netdata-plugins-bash",
+                "1.37.1",
+                unchanged("/usr/lib/netdata/plugins.d/system-info.sh")),
             new ImagePart.DebianPackage(
                 "netdata-web", "1.37.1", unchanged("/usr/share/netdata/web"))),
         ContainerDefaults.withEntrypoint("/usr/sbin/run.sh").ports("19999/tcp"));
