@@ -120,6 +120,13 @@ class DeployerStacksTest {
   }
 
   @Test
+  void cannotDeployTracingStack() throws InterruptedException {
+    becomeDeployer();
+
+    assertEquals(403, stacks.deploy("tracing", PLAIN, Map.of()).status());
+  }
+
+  @Test
   void cannotChangeCoreStackOrMountItsData() throws InterruptedException {
     assertEquals(200, stacks.deploy("core", BIND, Map.of("DIR", "/opt/docker/admin")).status());
     becomeDeployer();
