@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.stack;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +35,9 @@ public record StackPasswords(StackRepository repository, StackName stack) {
   private static final String CHARACTERS =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
   private static final int LENGTH = 24;
+
+  /** Traefik computes the hash for every request, so a higher cost would slow down each one. */
+  private static final int BCRYPT_COST = 8;
 
   /** Limits the time for hashing. */
   private static final int MAX_PASSWORDS = 32;
@@ -99,11 +103,20 @@ public record StackPasswords(StackRepository repository, StackName stack) {
       // The parser rejects a longer password.
       if (text.contains(setting.hashName().value())
           && password.length() <= StackSetting.MAX_PASSWORD_BYTES) {
-        String hash = BcryptHasher.hash(password, find(before, setting.hashName()));
+        String hash = hash(password, find(before, setting.hashName()));
         values.put(setting.hashName(), new VariableValue.Secret(hash));
       }
     }
     return new Resolved(new VariableValues(values), generated, warnings);
+  }
+
+  /** Keeps the previous hash if it matches, because a new salt would restart the services. */
+  private static String hash(String password, Optional<String> previous) {
+    char[] characters = password.toCharArray();
+    return previous
+        .filter(hash -> BCrypt.verifyer().verify(characters, hash).verified)
+        .orElseGet(
+            () -> BCrypt.with(BCrypt.Version.VERSION_2Y).hashToString(BCRYPT_COST, characters));
   }
 
   private static List<StackSetting> applicable(String text, VariableValues given) {
@@ -138,7 +151,7 @@ public record StackPasswords(StackRepository repository, StackName stack) {
         .or(() -> Optional.ofNullable(retained().get(name)));
   }
 
-  static String randomText(int length) {
+  private static String randomText(int length) {
     return RANDOM
         .ints(length, 0, CHARACTERS.length())
         .mapToObj(index -> CHARACTERS.substring(index, index + 1))
