@@ -9,7 +9,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.core.api.BuildVersion;
+import org.personalcontainers.core.process.BuildVersion;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 

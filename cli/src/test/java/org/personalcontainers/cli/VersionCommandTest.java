@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.api.BuildVersion;
+import org.personalcontainers.core.process.BuildVersion;
 
 final class VersionCommandTest {
   private static final String JAVA = System.getProperty("java.runtime.version");

@@ -88,8 +88,7 @@ class ComposeDownloaderTest {
                 .getMessage());
     assertTrue(
         error.contains(
-            "references ./pom.xml, but a downloaded or built-in compose file cannot use local"
-                + " files"),
+            "references ./pom.xml, but a downloaded compose file cannot use local" + " files"),
         error);
     assertEquals(Optional.empty(), file.directory());
   }

@@ -1,4 +1,4 @@
-package org.personalcontainers.core.api;
+package org.personalcontainers.core.process;
 
 /** The version of pcctl and the daemons, as printed by packaging/version.sh. */
 public final class BuildVersion {
