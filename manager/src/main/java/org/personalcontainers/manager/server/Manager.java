@@ -131,13 +131,9 @@ public final class Manager implements AutoCloseable {
     RequestHandler leaderForwarder =
         cloneDetector.guard(
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
+    var next = new MetricsCertificateEndpoint(lifecycle, clock, leaderForwarder);
     RequestHandler routes =
-        new ManagerMetrics(
-            metrics,
-            lifecycle,
-            clock,
-            api.authenticator()::canReadMetrics,
-            new MetricsCertificateEndpoint(lifecycle, clock, leaderForwarder));
+        new ManagerMetrics(metrics, lifecycle, clock, api.authenticator()::canReadMetrics, next);
 
     BoundedHttpServer socket =
         openSocket(
