@@ -17,7 +17,7 @@ import org.personalcontainers.lab.real.LabException;
 
 /** The host's Go toolchain, with its proxy settings and caches. */
 record GoToolchain(Path program) {
-  private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
+  private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(45);
   private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(5);
 
   /** Common locations of manual installations, which root's PATH often omits. */
