@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
 import org.personalcontainers.agent.docker.DockerVolumeEndpoint;
@@ -27,6 +28,7 @@ import org.personalcontainers.agent.docker.IngressContainer;
 import org.personalcontainers.agent.exec.ExecEndpoint;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
+import org.personalcontainers.agent.health.HealthEndpoint;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.agent.ingress.AcmeChallengeServer;
@@ -65,6 +67,9 @@ import org.personalcontainers.agent.status.TaskCountWatcher;
 import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.health.MachineHealth;
+import org.personalcontainers.core.health.NetworkHealth;
+import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.json.DecodeException;
@@ -338,6 +343,16 @@ final class Agent implements AutoCloseable {
     }
   }
 
+  private HealthEndpoint healthEndpoint() {
+    Supplier<Fact<MachineHealth>> machine = () -> Fact.unknown("not measured");
+
+    Supplier<Fact<NetworkHealth>> network = () -> Fact.unknown("not measured");
+
+    Supplier<Fact<StorageHealth>> storage = () -> Fact.unknown("not measured");
+
+    return new HealthEndpoint(BuildVersion.NUMBER, machine, network, storage);
+  }
+
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {
     ManagerMembershipProxy membership = new ManagerMembershipProxy(manager, paths.managerSocket());
     ExecEndpoint exec = new ExecEndpoint(paths.dockerSocket());
@@ -347,6 +362,7 @@ final class Agent implements AutoCloseable {
         .route(Permission.EXECUTE, "POST /v1/exec", exec::start)
         .route(Permission.EXECUTE, "POST /v1/exec/input", exec::input)
         .route(Permission.OBSERVE, "GET /v1/node", request -> agentInfo())
+        .route(Permission.OBSERVE, "GET /v1/health", healthEndpoint())
         .route(
             Permission.OBSERVE,
             "GET /v1/observation",

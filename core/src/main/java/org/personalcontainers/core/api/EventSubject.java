@@ -17,7 +17,10 @@ public record EventSubject(Kind kind, String name) {
   public enum Kind {
     CLUSTER,
     NODE,
+    VOLUME,
     STACK,
+    SERVICE,
+    ALERT,
     SECRET,
     REGISTRY,
     CERTIFICATE,

@@ -30,6 +30,7 @@ record PackageDependencies(String root) {
           Map.entry("agent.docker", Set.of()),
           Map.entry("agent.host", Set.of("agent.docker")),
           Map.entry("agent.ingress", Set.of("agent.docker", "agent.jobs")),
+          Map.entry("agent.health", Set.of("agent.docker", "agent.host", "agent.usage")),
           Map.entry("agent.join", Set.of()),
           Map.entry("agent.exec", Set.of("agent.docker")),
           Map.entry("agent.logs", Set.of("agent.docker")),
@@ -164,6 +165,18 @@ record PackageDependencies(String root) {
                   "manager.preview",
                   "manager.reconciler",
                   "manager.stack",
+                  "manager.store")),
+          Map.entry(
+              "manager.health",
+              Set.of(
+                  "manager.agents",
+                  "manager.certificates",
+                  "manager.cluster",
+                  "manager.events",
+                  "manager.join",
+                  "manager.reconciler",
+                  "manager.stack",
+                  "manager.status",
                   "manager.store")),
           Map.entry("manager.usage", Set.of()),
           Map.entry(

@@ -1,0 +1,69 @@
+package org.personalcontainers.core.health;
+
+import java.time.Duration;
+
+/**
+ * The stable code of a finding. Each code has a section in docs/troubleshooting.md. The argument is
+ * the delay in seconds.
+ */
+public enum FindingCode {
+  // Managers
+  QUORUM_LOST(10),
+  MANAGER_UNREACHABLE(20),
+  RAFT_LOG_DAMAGED(0),
+  MIXED_VERSIONS(0),
+
+  // Nodes
+  NODE_UNREACHABLE(10),
+  NODE_IDENTITY_LOST(0),
+
+  // Network
+  PORT_BLOCKED(0),
+  NETWORK_PARTITION(0),
+
+  // Machines
+  DISK_FULL(0),
+  DISK_FILLING(0),
+  DISK_READ_ONLY(0),
+  INODES_LOW(0),
+  MEMORY_PRESSURE(0),
+  OOM_KILL(0),
+  CLOCK_SKEW(20),
+  UNDER_VOLTAGE(0),
+  CPU_THROTTLED(0),
+
+  // Volumes
+  VOLUME_SPLIT_BRAIN(0),
+  BRICK_EMPTIED(0),
+  VOLUME_DEGRADED(20),
+  VOLUME_UNAVAILABLE(10),
+  HEAL_STALLED(0),
+  VOLUME_NOT_REPLICATED(0),
+  DATABASE_ON_SHARED_VOLUME(0),
+
+  // Services and certificates
+  SERVICE_DEGRADED(30),
+  SERVICE_CRASH_LOOP(0),
+  SERVICE_UNHEALTHY(0),
+  DEPLOYMENT_FAILED(0),
+  CERTIFICATE_NOT_RENEWED(0),
+
+  // Reconciliation
+  APPROVAL_REQUIRED(0),
+  MANUAL_ACTION_REQUIRED(0),
+  RECONCILIATION_BLOCKED(45),
+
+  // Alerts
+  ALERT_DELIVERY_FAILED(0);
+
+  private final int delaySeconds;
+
+  FindingCode(int delaySeconds) {
+    this.delaySeconds = delaySeconds;
+  }
+
+  /** Returns how long the condition must last before it is reported. */
+  public Duration delay() {
+    return Duration.ofSeconds(delaySeconds);
+  }
+}

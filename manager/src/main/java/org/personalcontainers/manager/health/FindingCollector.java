@@ -1,0 +1,56 @@
+package org.personalcontainers.manager.health;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.NodeName;
+
+/** Collects the findings of one evaluation. The first finding for a code and subject is kept. */
+final class FindingCollector {
+  private final Instant now;
+  private final List<Finding> findings = new ArrayList<>();
+
+  FindingCollector(Instant now) {
+    this.now = now;
+  }
+
+  void add(
+      FindingCode code, Severity severity, EventSubject subject, String message, String remedy) {
+    if (!has(subject, code)) {
+      findings.add(new Finding(code, severity, subject, now, message, remedy));
+    }
+  }
+
+  /** Returns whether any subject has one of these codes. */
+  boolean has(FindingCode... codes) {
+    return findings.stream().anyMatch(finding -> List.of(codes).contains(finding.code()));
+  }
+
+  boolean has(EventSubject subject, FindingCode... codes) {
+    return findings.stream()
+        .anyMatch(
+            finding ->
+                finding.subject().equals(subject) && List.of(codes).contains(finding.code()));
+  }
+
+  /**
+   * Returns whether a finding already explains why the node's tasks, bricks or manager are down.
+   */
+  boolean explainsOutageOf(NodeName node) {
+    return has(
+        EventSubject.node(node),
+        FindingCode.NODE_UNREACHABLE,
+        FindingCode.NODE_IDENTITY_LOST,
+        FindingCode.PORT_BLOCKED,
+        FindingCode.NETWORK_PARTITION,
+        FindingCode.DISK_READ_ONLY);
+  }
+
+  List<Finding> all() {
+    return List.copyOf(findings);
+  }
+}

@@ -1,0 +1,44 @@
+package org.personalcontainers.manager.health;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.NodeHealth;
+import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.StoredDocument;
+
+/**
+ * Everything that health checks read.
+ *
+ * @param cluster the spec, the ledger and the observations
+ * @param status the managers, and the work that the reconciler cannot do
+ * @param nodes the latest report of each agent that responded
+ * @param documents the contents of the store
+ * @param open the findings that the previous evaluation reported
+ */
+record HealthInput(
+    Instant now,
+    PlanningInput cluster,
+    Plan plan,
+    ClusterStatus status,
+    SortedMap<NodeName, NodeReport> nodes,
+    SortedMap<DocumentName, StoredDocument> documents,
+    List<Finding> open) {
+  /**
+   * The response of an agent.
+   *
+   * @param requested this manager's clock when it sent the request
+   * @param received this manager's clock when the response arrived
+   */
+  record NodeReport(NodeHealth health, Instant requested, Instant received) {}
+
+  Optional<NodeHealth> health(NodeName node) {
+    return Optional.ofNullable(nodes.get(node)).map(NodeReport::health);
+  }
+}
