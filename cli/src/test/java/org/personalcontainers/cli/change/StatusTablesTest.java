@@ -3,12 +3,14 @@ package org.personalcontainers.cli.change;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.NodeName;
 
@@ -48,6 +50,7 @@ final class StatusTablesTest {
         "",
         new ClusterName("home"),
         1,
+        HealthReport.of(Instant.EPOCH, List.of()),
         state,
         Optional.empty(),
         List.of(),

@@ -3,6 +3,7 @@ package org.personalcontainers.core.api;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
@@ -16,6 +17,7 @@ import org.personalcontainers.core.status.SwarmRole;
  *
  * @param hash identifies this status; a request that passes it blocks until the status changes
  * @param revision the spec revision that is being reconciled
+ * @param health the findings; they do not affect the hash
  * @param managers the Raft members
  * @param cached present if another manager made the observations
  * @param next the steps that can run now
@@ -24,6 +26,7 @@ public record ClusterStatus(
     String hash,
     ClusterName cluster,
     long revision,
+    HealthReport health,
     State state,
     Optional<NodeName> leader,
     List<Manager> managers,
@@ -38,7 +41,12 @@ public record ClusterStatus(
     waiting = List.copyOf(waiting);
   }
 
-  /** The overall state of the cluster. */
+  public ClusterStatus withHealth(HealthReport report) {
+    return new ClusterStatus(
+        hash, cluster, revision, report, state, leader, managers, cached, nodes, next, waiting);
+  }
+
+  /** The progress of reconciliation. */
   public enum State {
     /** The cluster matches its spec. */
     CONVERGED,

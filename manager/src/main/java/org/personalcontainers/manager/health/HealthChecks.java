@@ -12,6 +12,7 @@ final class HealthChecks {
           // Network
 
           // Nodes
+          new NodeHealthCheck(),
 
           // Machines
 
@@ -24,7 +25,7 @@ final class HealthChecks {
           // Alerts
 
           // Reconciliation
-          );
+          new ReconciliationHealthCheck());
 
   private HealthChecks() {}
 

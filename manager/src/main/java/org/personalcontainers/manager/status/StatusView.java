@@ -3,12 +3,14 @@ package org.personalcontainers.manager.status;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.certificates.CertificateWarnings;
 import org.personalcontainers.manager.cluster.ClusterAccess;
@@ -22,6 +24,7 @@ import org.personalcontainers.manager.stack.StackRepository;
  * @param self this manager's node
  */
 public record StatusView(ClusterAccess cluster, NodeName self) {
+  /** Returns the status without findings, because the health checks read it. */
   public ClusterStatus of(ClusterSnapshot snapshot, Optional<NodeName> leader) {
     StuckSteps stuck = new StuckSteps(cluster.stuck(), cluster.delayed());
     List<ClusterStatus.Node> nodes = stuck.withoutStuckJobs(NodeView.all(snapshot));
@@ -41,6 +44,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             "",
             snapshot.input().spec().cluster(),
             snapshot.input().ledger().revision(),
+            HealthReport.of(Instant.EPOCH, List.of()),
             snapshot.cached().isPresent()
                 ? stateWithoutOwnPass(leader)
                 : state(stuck, nodes, next, waiting),
@@ -119,6 +123,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
         hash,
         status.cluster(),
         status.revision(),
+        status.health(),
         status.state(),
         status.leader(),
         status.managers(),
