@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
       "  ./pcctl lab drill ls",
       "  ./pcctl lab drill kill-processes",
       "  ./pcctl lab drill power-cut --lab mine",
+      "  ./pcctl lab drill health --fault crash-loop",
       "  ./pcctl lab drill killed-bootstrap --seed 4711"
     })
 public final class DrillCommand implements Callable<Integer> {
@@ -84,6 +86,18 @@ public final class DrillCommand implements Callable<Integer> {
       description = "Random seed (default: a new seed, which is printed).")
   private Optional<Long> seed = Optional.empty();
 
+  @Option(
+      names = "--fault",
+      paramLabel = "NAME",
+      description = "For the health drill: inject only this fault. Can be repeated.")
+  private List<String> faults = new ArrayList<>();
+
+  @Option(
+      names = "--hold",
+      paramLabel = "SECONDS",
+      description = "For the health drill: keep each fault this long after its finding appears.")
+  private int holdSeconds;
+
   @Override
   public Integer call() {
     if (names.equals(List.of("ls"))) {
@@ -101,14 +115,15 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private List<Drill> selectedDrills() {
-    return names.equals(List.of("all")) ? DRILLS : names.stream().map(DrillCommand::drill).toList();
+    return names.equals(List.of("all")) ? DRILLS : names.stream().map(this::drill).toList();
   }
 
-  private static Stream<Drill> allDrills() {
-    return Stream.concat(DRILLS.stream(), LONG_DRILLS.stream());
+  private Stream<Drill> allDrills() {
+    Drill health = new HealthDrill(faults, Duration.ofSeconds(holdSeconds));
+    return Stream.of(DRILLS, LONG_DRILLS, List.of(health)).flatMap(List::stream);
   }
 
-  private static Drill drill(String name) {
+  private Drill drill(String name) {
     return allDrills()
         .filter(drill -> drill.name().equals(name))
         .findFirst()

@@ -1,0 +1,33 @@
+package org.personalcontainers.lab.drill;
+
+import org.personalcontainers.lab.real.RealNode;
+
+/** Drops packets on a node, in an nftables table of its own. */
+final class PacketFilter {
+  private static final String TABLE = "inet drill_drop";
+
+  private PacketFilter() {}
+
+  /** Drops incoming packets that match an nftables expression, such as {@code udp dport 4789}. */
+  static void dropIncoming(RealNode node, String match) {
+    drop(node, "input", match);
+  }
+
+  static void dropOutgoing(RealNode node, String match) {
+    drop(node, "output", match);
+  }
+
+  private static void drop(RealNode node, String hook, String match) {
+    node.output(
+        "nft",
+        "table %1$s { chain %2$s { type filter hook %2$s priority -10; %3$s drop; }; }"
+            .formatted(TABLE, hook, match));
+  }
+
+  /** Removes the rules from all running nodes. */
+  static void clear(DrillContext context) {
+    context.nodes().stream()
+        .filter(RealNode::isRunning)
+        .forEach(node -> node.run("nft", "delete table " + TABLE));
+  }
+}
