@@ -57,6 +57,7 @@ final class StatusTablesTest {
         Optional.empty(),
         List.of(node),
         List.of(),
+        List.of(),
         waiting);
   }
 

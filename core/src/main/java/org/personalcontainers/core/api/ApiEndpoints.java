@@ -40,6 +40,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiEndpoint.Routing;
+import org.personalcontainers.core.health.HealthReport;
 
 /**
  * The catalogue of the manager's API. The manager binds a handler to each constant, pcctl calls
@@ -81,6 +82,10 @@ public final class ApiEndpoints {
           .role(VIEWER)
           .parameters(HASH, WAIT)
           .returns(ClusterStatus.class);
+  public static final ApiEndpoint<NoBody, HealthReport> GET_HEALTH =
+      declare("GET", "/v1/health", "Get the health of the cluster and its findings")
+          .role(VIEWER)
+          .returns(HealthReport.class);
   public static final ApiEndpoint<NoBody, ApprovalList> LIST_APPROVALS =
       declare("GET", "/v1/approvals", "List pending approvals")
           .role(VIEWER)

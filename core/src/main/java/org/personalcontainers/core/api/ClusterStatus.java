@@ -20,6 +20,7 @@ import org.personalcontainers.core.status.SwarmRole;
  * @param health the findings; they do not affect the hash
  * @param managers the Raft members
  * @param cached present if another manager made the observations
+ * @param usage the recent resource usage of the reachable nodes; it does not affect the hash
  * @param next the steps that can run now
  */
 public record ClusterStatus(
@@ -32,18 +33,21 @@ public record ClusterStatus(
     List<Manager> managers,
     Optional<CacheInfo> cached,
     List<Node> nodes,
+    List<ClusterUsage.Node> usage,
     List<PlanResponse.Step> next,
     List<PlanResponse.Wait> waiting) {
   public ClusterStatus {
     managers = List.copyOf(managers);
     nodes = List.copyOf(nodes);
+    usage = List.copyOf(usage);
     next = List.copyOf(next);
     waiting = List.copyOf(waiting);
   }
 
-  public ClusterStatus withHealth(HealthReport report) {
+  public ClusterStatus withHealth(HealthReport report, List<ClusterUsage.Node> newUsage) {
     return new ClusterStatus(
-        hash, cluster, revision, report, state, leader, managers, cached, nodes, next, waiting);
+        hash, cluster, revision, report, state, leader, managers, cached, nodes, newUsage, next,
+        waiting);
   }
 
   /** The progress of reconciliation. */

@@ -18,6 +18,10 @@ public enum EventType {
   APPROVAL_GRANTED(INFO),
   APPROVAL_EXPIRED(WARNING),
 
+  /** The event has the severity of the finding. */
+  FINDING_OPENED(WARNING),
+  FINDING_CLOSED(INFO),
+
   STEP_COMPLETED(INFO),
   STEP_SKIPPED(INFO),
   STEP_RETRYING(WARNING),

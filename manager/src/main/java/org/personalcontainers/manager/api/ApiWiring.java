@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
@@ -13,6 +14,7 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.NodeAdmission;
@@ -44,6 +46,7 @@ public final class ApiWiring {
       ExternalResourceCheck.Source resources,
       EventLog eventLog,
       UsageMonitor usage,
+      Supplier<Optional<HealthMonitor>> health,
       ReconcileTracer tracer,
       InstantSource clock) {
     return new ManagerApi.Dependencies(
@@ -61,6 +64,7 @@ public final class ApiWiring {
         resources,
         eventLog,
         usage,
+        health,
         tracer,
         clock);
   }

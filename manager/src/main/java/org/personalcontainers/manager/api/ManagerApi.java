@@ -21,6 +21,7 @@ import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.exec.ExecRelay;
+import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.registry.RegistryLogins;
@@ -67,6 +68,7 @@ public final class ManagerApi implements RequestHandler {
       ExternalResourceCheck.Source resources,
       EventLog eventLog,
       UsageMonitor usage,
+      Supplier<Optional<HealthMonitor>> health,
       ReconcileTracer tracer,
       InstantSource clock) {}
 
@@ -86,7 +88,14 @@ public final class ManagerApi implements RequestHandler {
     PasswordHasher passwords = new PasswordHasher(dependencies.clock());
     List<ApiRoute> routes = new ArrayList<>();
     routes.add(new ApiRoute(ApiEndpoints.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
-    routes.addAll(new StatusEndpoints(context, dependencies.tracer(), dependencies.self()).all());
+    routes.addAll(
+        new StatusEndpoints(
+                context,
+                dependencies.health(),
+                dependencies.usage(),
+                dependencies.tracer(),
+                dependencies.self())
+            .all());
     routes.addAll(new EventEndpoints(context).all());
     routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new SpecEndpoints(context).all());

@@ -3,6 +3,8 @@ package org.personalcontainers.manager.api;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
@@ -25,6 +27,8 @@ import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.ClusterSnapshot;
+import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
@@ -32,13 +36,19 @@ import org.personalcontainers.manager.stack.NamedVolumeView;
 import org.personalcontainers.manager.status.NetworkView;
 import org.personalcontainers.manager.status.StatusView;
 import org.personalcontainers.manager.status.VolumeView;
+import org.personalcontainers.manager.usage.UsageMonitor;
 
 /**
  * Endpoints for status and approvals.
  *
  * @param self this manager's node
  */
-record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self) {
+record StatusEndpoints(
+    ApiContext context,
+    Supplier<Optional<HealthMonitor>> health,
+    UsageMonitor usage,
+    ReconcileTracer tracer,
+    NodeName self) {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
@@ -52,6 +62,7 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
     return List.of(
         ApiRoute.of(ApiEndpoints.GET_CLUSTER, this::clusterInfo),
         ApiRoute.of(ApiEndpoints.GET_STATUS, this::status),
+        ApiRoute.of(ApiEndpoints.GET_HEALTH, _ -> monitor().report(context.snapshot())),
         ApiRoute.of(ApiEndpoints.LIST_APPROVALS, this::approvals),
         ApiRoute.of(ApiEndpoints.APPROVE, this::approve),
         ApiRoute.of(ApiEndpoints.LIST_NETWORKS, this::networks),
@@ -83,11 +94,11 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
     long end = System.nanoTime() + waitTimeout(apiRequest).toNanos();
     while (true) {
       long changes = context.cluster().changes();
-      ClusterStatus status =
-          new StatusView(context.cluster(), self).of(context.snapshot(), leader());
+      ClusterSnapshot snapshot = context.snapshot();
+      ClusterStatus status = new StatusView(context.cluster(), self).of(snapshot, leader());
       long left = end - System.nanoTime();
       if (!status.hash().equals(knownHash) || left <= 0) {
-        return status;
+        return withHealth(status, snapshot, apiRequest.query(ApiParameters.WAIT).isPresent());
       }
       long wait =
           status.state() == ClusterStatus.State.BLOCKED
@@ -95,6 +106,20 @@ record StatusEndpoints(ApiContext context, ReconcileTracer tracer, NodeName self
               : left;
       context.cluster().awaitChange(changes, Duration.ofNanos(wait));
     }
+  }
+
+  /** A client that watches the status never waits for a measurement. */
+  private ClusterStatus withHealth(ClusterStatus status, ClusterSnapshot snapshot, boolean watching)
+      throws InterruptedException {
+    Set<NodeName> reachable = snapshot.input().statuses().keySet();
+    return watching
+        ? status.withHealth(monitor().reportWithoutPolling(snapshot), usage.latest(reachable))
+        : status.withHealth(monitor().report(snapshot), usage.recent(reachable));
+  }
+
+  private HealthMonitor monitor() {
+    context.state(); // Fails if there is no cluster.
+    return health.get().orElseThrow();
   }
 
   private ApprovalList approvals(ApiRequest apiRequest) {

@@ -6,12 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.NodeStep;
@@ -38,6 +40,7 @@ public final class RaftClusterAccess implements ClusterAccess {
   private final ChangeQueue changeQueue;
   private final ReconcileRecorder recorder;
   private final ManagerPeers peers;
+  private volatile Supplier<SortedMap<NodeName, String>> unreachableManagers = TreeMap::new;
 
   /** Applies changes to the cluster state between two reconcile passes. Thread-safe. */
   @FunctionalInterface
@@ -92,6 +95,15 @@ public final class RaftClusterAccess implements ClusterAccess {
     SortedSet<NodeName> raftMembers = new TreeSet<>();
     store.members().keySet().forEach(member -> raftMembers.add(member.node()));
     return raftMembers;
+  }
+
+  public void setUnreachableManagers(Supplier<SortedMap<NodeName, String>> source) {
+    unreachableManagers = source;
+  }
+
+  @Override
+  public SortedMap<NodeName, String> unreachableManagers() {
+    return unreachableManagers.get();
   }
 
   @Override

@@ -56,24 +56,34 @@ public final class EventLog implements EventSink {
 
   @Override
   public void record(EventType type, EventSubject subject, String message) {
-    record(type, subject, Optional.empty(), message);
+    record(type, type.severity(), subject, message);
+  }
+
+  /** Records an event whose severity does not follow from its type. */
+  public void record(
+      EventType type, ClusterEvent.Severity severity, EventSubject subject, String message) {
+    record(type, severity, subject, Optional.empty(), message);
   }
 
   /** Records an event that an API request caused. */
   public void record(
       EventType type, EventSubject subject, ClusterEvent.Actor actor, String message) {
-    record(type, subject, Optional.of(actor), message);
+    record(type, type.severity(), subject, Optional.of(actor), message);
   }
 
   private synchronized void record(
-      EventType type, EventSubject subject, Optional<ClusterEvent.Actor> actor, String message) {
+      EventType type,
+      ClusterEvent.Severity severity,
+      EventSubject subject,
+      Optional<ClusterEvent.Actor> actor,
+      String message) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     ClusterEvent event =
         new ClusterEvent(
             0,
             now,
             type,
-            type.severity(),
+            severity,
             subject,
             actor,
             truncate(CONTROL_CHARACTERS.matcher(message).replaceAll(" ")));

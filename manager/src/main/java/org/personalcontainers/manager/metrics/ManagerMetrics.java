@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StorageSpec;
@@ -46,6 +49,7 @@ public final class ManagerMetrics implements RequestHandler {
 
   private final ReconcileCounters counters;
   private final ClusterAccess cluster;
+  private final Supplier<Optional<HealthReport>> health;
   private final InstantSource clock;
   private final Predicate<ServerRequest> canRead;
   private final RequestHandler next;
@@ -54,11 +58,13 @@ public final class ManagerMetrics implements RequestHandler {
   public ManagerMetrics(
       ReconcileCounters counters,
       ClusterAccess cluster,
+      Supplier<Optional<HealthReport>> health,
       InstantSource clock,
       Predicate<ServerRequest> canRead,
       RequestHandler next) {
     this.counters = counters;
     this.cluster = cluster;
+    this.health = health;
     this.clock = clock;
     this.canRead = canRead;
     this.next = next;
@@ -83,6 +89,15 @@ public final class ManagerMetrics implements RequestHandler {
     private final MultiGauge tasks =
         MultiGauge.builder(PREFIX + "service_tasks")
             .description("Number of desired and running tasks of the service")
+            .register(meters);
+    private final MultiGauge findings =
+        MultiGauge.builder(PREFIX + "finding")
+            .description("1 for each open health finding; not on followers")
+            .register(meters);
+    private final MultiGauge health =
+        MultiGauge.builder(PREFIX + "health")
+            .description(
+                "0 if the cluster is healthy, 1 if degraded, 2 if critical; not on followers")
             .register(meters);
 
     Registry(ReconcileCounters counters, ClusterAccess cluster) {
@@ -163,7 +178,9 @@ public final class ManagerMetrics implements RequestHandler {
     }
 
     /** Volumes, services and certificates change, so their rows are registered on each scrape. */
-    String scrape(ClusterAccess cluster, Instant now) {
+    String scrape(ClusterAccess cluster, Optional<HealthReport> report, Instant now) {
+      findings.register(report.map(ManagerMetrics::findingRows).orElse(List.of()), true);
+      health.register(report.map(ManagerMetrics::healthRows).orElse(List.of()), true);
       heals.register(leaderRows(cluster, ManagerMetrics::pendingHealRows), true);
       bricks.register(leaderRows(cluster, ManagerMetrics::brickRows), true);
       tasks.register(leaderRows(cluster, ManagerMetrics::taskRows), true);
@@ -229,7 +246,8 @@ public final class ManagerMetrics implements RequestHandler {
   }
 
   private ServerResponse scrape() {
-    byte[] text = registry().scrape(cluster, clock.instant()).getBytes(StandardCharsets.UTF_8);
+    byte[] text =
+        registry().scrape(cluster, health.get(), clock.instant()).getBytes(StandardCharsets.UTF_8);
     return new ServerResponse(200, "text/plain; version=0.0.4; charset=utf-8", text);
   }
 
@@ -243,6 +261,28 @@ public final class ManagerMetrics implements RequestHandler {
   private static List<Row<?>> leaderRows(
       ClusterAccess cluster, Function<PlanningInput, List<Row<?>>> rows) {
     return cluster.lastPass().map(ReconcilePass::input).map(rows).orElse(List.of());
+  }
+
+  private static List<Row<?>> healthRows(HealthReport report) {
+    int value =
+        switch (report.health()) {
+          case HEALTHY -> 0;
+          case DEGRADED -> 1;
+          case CRITICAL -> 2;
+        };
+    return List.of(Row.of(Tags.empty(), value));
+  }
+
+  private static List<Row<?>> findingRows(HealthReport report) {
+    List<Row<?>> rows = new ArrayList<>();
+    for (Finding finding : report.findings()) {
+      Tags tags =
+          Tags.of("code", finding.code().name())
+              .and("severity", finding.severity().name().toLowerCase(Locale.ROOT))
+              .and("subject", finding.subject().toString());
+      rows.add(Row.of(tags, 1));
+    }
+    return rows;
   }
 
   private static List<Row<?>> pendingHealRows(PlanningInput input) {

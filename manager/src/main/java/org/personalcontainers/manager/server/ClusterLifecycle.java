@@ -18,6 +18,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
+import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinStore;
 import org.personalcontainers.manager.membership.ManagerStatus;
@@ -130,6 +131,11 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
   @Override
   public SortedMap<NodeName, String> unreachableManagers() {
     return runtime.map(ClusterRuntime::unreachable).orElseGet(TreeMap::new);
+  }
+
+  /** Returns empty if this manager is not part of a cluster. */
+  Optional<HealthMonitor> health() {
+    return runtime.map(ClusterRuntime::health);
   }
 
   @Override

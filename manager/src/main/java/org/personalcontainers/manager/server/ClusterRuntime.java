@@ -18,6 +18,8 @@ import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.events.EventWriter;
+import org.personalcontainers.manager.health.HealthMonitor;
+import org.personalcontainers.manager.health.NodeHealthSource;
 import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.membership.HttpManagerClient;
 import org.personalcontainers.manager.membership.RaftMembershipController;
@@ -40,13 +42,14 @@ import org.personalcontainers.transport.identity.RevokedKeys;
 final class ClusterRuntime implements AutoCloseable {
   private final RaftStoreFactory.OpenStore opened;
   private final ReconcilerRuntime reconciler;
-  private final ClusterAccess cluster;
+  private final RaftClusterAccess cluster;
   private final RaftMembershipController membership;
   private final PeerService peers;
   private final RegistryLoops registries;
   private final EventWriter eventWriter;
   private final CertificateController certificates;
   private final HealthGateController healthGate;
+  private final HealthMonitor health;
 
   /**
    * The receivers of events, metrics and log lines.
@@ -130,6 +133,24 @@ final class ClusterRuntime implements AutoCloseable {
     this.healthGate =
         HealthGateController.start(
             context, new AgentStackClient(connector)::probeInternalIngress, observers.log());
+    this.health = startHealthMonitor(context, identity, connector, observers);
+  }
+
+  private HealthMonitor startHealthMonitor(
+      ApiContext context, ManagerIdentity identity, AgentConnector connector, Observers observers) {
+    cluster.setUnreachableManagers(membership::unreachable);
+    HealthMonitor monitor =
+        new HealthMonitor(
+            context,
+            identity.node(),
+            node -> new NodeHealthSource.AgentHealthSource(connector.connect(node)),
+            reconciler::wake);
+    monitor.start(observers.log());
+    return monitor;
+  }
+
+  HealthMonitor health() {
+    return health;
   }
 
   /** Returns the name of the Raft group. */
@@ -176,6 +197,7 @@ final class ClusterRuntime implements AutoCloseable {
 
   @Override
   public void close() {
+    health.close();
     healthGate.close();
     certificates.close();
     membership.close();

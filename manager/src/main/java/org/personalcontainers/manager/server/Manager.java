@@ -22,6 +22,7 @@ import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.manager.certificates.AcmeSubprocess;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.join.Bootstrapper;
 import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.JoinRequestEndpoints;
@@ -125,6 +126,7 @@ public final class Manager implements AutoCloseable {
                 stacks::resourceNames,
                 eventLog,
                 usage,
+                lifecycle::health,
                 tracer,
                 clock));
     forwardedHandler.setDelegate(api::handleAs);
@@ -133,7 +135,13 @@ public final class Manager implements AutoCloseable {
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
     var next = new MetricsCertificateEndpoint(lifecycle, clock, leaderForwarder);
     RequestHandler routes =
-        new ManagerMetrics(metrics, lifecycle, clock, api.authenticator()::canReadMetrics, next);
+        new ManagerMetrics(
+            metrics,
+            lifecycle,
+            () -> lifecycle.health().flatMap(HealthMonitor::latest),
+            clock,
+            api.authenticator()::canReadMetrics,
+            next);
 
     BoundedHttpServer socket =
         openSocket(

@@ -24,7 +24,7 @@ import org.personalcontainers.manager.stack.StackRepository;
  * @param self this manager's node
  */
 public record StatusView(ClusterAccess cluster, NodeName self) {
-  /** Returns the status without findings, because the health checks read it. */
+  /** Returns the status without findings and usage, because the health checks read it. */
   public ClusterStatus of(ClusterSnapshot snapshot, Optional<NodeName> leader) {
     StuckSteps stuck = new StuckSteps(cluster.stuck(), cluster.delayed());
     List<ClusterStatus.Node> nodes = stuck.withoutStuckJobs(NodeView.all(snapshot));
@@ -56,6 +56,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
                     cached ->
                         new ClusterStatus.CacheInfo(cached.source(), cached.age().toSeconds())),
             nodes,
+            List.of(),
             next,
             waiting);
     String hash = hash(withoutVolatileFields(unhashed));
@@ -129,6 +130,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
         status.managers(),
         cached,
         nodes,
+        status.usage(),
         status.next(),
         waiting);
   }

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
@@ -44,6 +46,7 @@ public final class UsageMonitor {
   private final Duration window;
   private final InstantSource clock;
   private final Map<NodeName, MonitoredNode> monitored = new TreeMap<>();
+  private final Map<NodeName, ClusterUsage.Node> latest = new ConcurrentHashMap<>();
   private final Map<NodeName, UsageSeries> nodeHistory = new HashMap<>();
 
   /** The service that ran most recently is last. */
@@ -84,6 +87,39 @@ public final class UsageMonitor {
   /** Returns the current usage. Blocks for a few seconds at most. */
   public ClusterUsage current() throws InterruptedException {
     return measure(MonitoredNode::current);
+  }
+
+  /**
+   * Returns the usage of these nodes from the last minute or two. If a node has not been measured
+   * yet, it waits for one measurement, but not for nodes that do not respond.
+   */
+  public List<ClusterUsage.Node> recent(Set<NodeName> names) throws InterruptedException {
+    if (latest(names).size() < names.size()) {
+      List<Thread> threads =
+          updateNodes(nodes.get()).stream()
+              .filter(node -> names.contains(node.spec().name()))
+              .map(
+                  node ->
+                      Thread.startVirtualThread(new FutureTask<>(() -> measure(node.current()))))
+              .toList();
+      long deadline = System.nanoTime() + window.plusMillis(500).toNanos();
+      for (Thread thread : threads) {
+        thread.join(Duration.ofNanos(deadline - System.nanoTime()));
+      }
+    }
+    return latest(names);
+  }
+
+  /** Returns the last usage of those of the nodes that have one. Does not block. */
+  public List<ClusterUsage.Node> latest(Set<NodeName> names) {
+    return names.stream().flatMap(name -> Stream.ofNullable(latest.get(name))).toList();
+  }
+
+  private UsageMeter.Measurement measure(UsageMeter meter) throws InterruptedException {
+    UsageMeter.Measurement measurement = meter.measure();
+    ClusterUsage.Node node = measurement.node();
+    latest.compute(node.name(), (_, _) -> node.usage().isPresent() ? node : null);
+    return measurement;
   }
 
   /** Adds the usage since the previous call to the history. */
@@ -128,7 +164,7 @@ public final class UsageMonitor {
       throws InterruptedException {
     List<FutureTask<UsageMeter.Measurement>> tasks =
         updateNodes(nodes.get()).stream()
-            .map(node -> new FutureTask<>(meter.apply(node)::measure))
+            .map(node -> new FutureTask<>(() -> measure(meter.apply(node))))
             .toList();
     tasks.forEach(Thread::startVirtualThread);
     List<ClusterUsage.Node> machines = new ArrayList<>();
@@ -159,6 +195,7 @@ public final class UsageMonitor {
       if (!specs.contains(node.spec())) {
         node.source().close();
         monitored.remove(node.spec().name());
+        latest.remove(node.spec().name());
       }
     }
     specs.forEach(spec -> monitored.computeIfAbsent(spec.name(), _ -> connect(spec)));

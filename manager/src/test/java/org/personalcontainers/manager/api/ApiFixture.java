@@ -15,17 +15,21 @@ import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.ledger.ClusterId;
+import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
+import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.stack.BindSourceUploads;
@@ -52,6 +56,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private final List<JoinKeyId> revoked = new ArrayList<>();
   private final ClusterCa ca = ClusterCa.create(new ClusterId("c1"));
   private final UsageMonitor usage;
+  private final HealthMonitor health;
   private final Map<NodeName, FakeUsageSource> usageSources = new ConcurrentHashMap<>();
   private volatile Instant now = Instant.now();
   private final EventLog eventLog = new EventLog(PI1, () -> now);
@@ -78,6 +83,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             node -> usageSource(node.name()),
             Duration.ZERO,
             () -> now);
+    this.health = new HealthMonitor(context(), PI1, _ -> this::nodeHealth, () -> {});
     HealthGateController gate =
         healthGate(
             new HealthGateController.Timing(
@@ -156,6 +162,15 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     tasks = source;
   }
 
+  private NodeHealth nodeHealth() {
+    return new NodeHealth(
+        now, BuildVersion.NUMBER, Fact.unknown("none"), Fact.unknown("none"), Fact.unknown("none"));
+  }
+
+  public HealthMonitor health() {
+    return health;
+  }
+
   public UsageMonitor usage() {
     return usage;
   }
@@ -208,6 +223,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             (node, kind) -> resources.names(node, kind),
             eventLog,
             usage,
+            () -> Optional.of(health),
             tracer,
             clock));
   }

@@ -36,6 +36,7 @@ class ApiRolesTest {
       viewer GET /v1/openapi.json
       viewer GET /v1/cluster
       viewer GET /v1/status
+      viewer GET /v1/health
       viewer GET /v1/approvals
       viewer GET /v1/networks
       viewer GET /v1/volumes

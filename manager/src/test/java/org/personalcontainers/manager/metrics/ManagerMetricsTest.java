@@ -11,14 +11,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.cert.PrivateKeyPem;
 import org.personalcontainers.core.cert.TlsCertificate;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.HealthReport;
+import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
@@ -48,6 +54,9 @@ class ManagerMetricsTest {
   private static final NodeStep HOSTS = new HostStep.WriteHosts(PI3, new TreeMap<>());
   private static final RemotePeer ROOT = new RemotePeer.LocalUser("root", "root");
   private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
+  private static final Finding FINDING =
+      new Finding(
+          FindingCode.NODE_UNREACHABLE, Severity.WARNING, EventSubject.node(PI3), NOW, "", "");
 
   private final FakeClusterAccess cluster =
       FakeClusterAccess.of(Path.of("src/test/resources/plans/three-fresh-nodes"));
@@ -57,6 +66,7 @@ class ManagerMetricsTest {
       new ManagerMetrics(
           counters,
           cluster,
+          () -> Optional.of(HealthReport.of(NOW, List.of(FINDING))),
           () -> NOW,
           request -> request.peer().equals(ROOT),
           request -> ServerResponse.text(403, "next handler"));
@@ -119,6 +129,13 @@ class ManagerMetricsTest {
   }
 
   @Test
+  void exportsHealthAndFindings() throws Exception {
+    assertMetric("personal_containers_manager_health 1.0");
+    assertMetric(
+        "personal_containers_manager_finding{code=\"NODE_UNREACHABLE\",severity=\"warning\",subject=\"node/pi3\"} 1.0");
+  }
+
+  @Test
   void exportsClusterGauges() throws Exception {
     assertMetric("personal_containers_manager_is_leader 1.0");
     assertMetric("personal_containers_manager_raft_term " + (double) cluster.raftRole().term());
@@ -142,6 +159,7 @@ class ManagerMetricsTest {
         new ManagerMetrics(
             counters,
             FakeClusterAccess.of(Path.of("src/test/resources/plans/stack-runs")),
+            Optional::empty,
             () -> NOW,
             _ -> true,
             request -> ServerResponse.text(403, "next handler"));

@@ -32,6 +32,7 @@ import org.personalcontainers.manager.certificates.AcmeOrderRecord;
 import org.personalcontainers.manager.certificates.CertificateRecord;
 import org.personalcontainers.manager.encryption.EncryptionMarker;
 import org.personalcontainers.manager.events.EventRepository;
+import org.personalcontainers.manager.health.OpenFindingsRecord;
 import org.personalcontainers.manager.join.AdmissionRecord;
 import org.personalcontainers.manager.join.JoinKeyRecord;
 import org.personalcontainers.manager.reconciler.ClusterState;
@@ -74,6 +75,7 @@ final class StoredStateSamplesTest {
           json("cluster", ClusterState.class),
           text("dismissed", MemberId::parse),
           json("events", EventRepository.Segment.class),
+          json("findings", OpenFindingsRecord.class),
           json("history", RevisionList.Revision.class),
           json("image-update", ImageUpdateRecord.class),
           text("invited", MemberId::parse),
