@@ -29,6 +29,7 @@ import org.personalcontainers.agent.exec.ExecEndpoint;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.agent.health.HealthEndpoint;
+import org.personalcontainers.agent.health.MachineProbe;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.agent.ingress.AcmeChallengeServer;
@@ -344,7 +345,9 @@ final class Agent implements AutoCloseable {
   }
 
   private HealthEndpoint healthEndpoint() {
-    Supplier<Fact<MachineHealth>> machine = () -> Fact.unknown("not measured");
+    Supplier<Fact<MachineHealth>> machine =
+        new MachineProbe(
+            paths.root(), host::brickRoots, new ProcessCommandRunner(List.of()), System::nanoTime);
 
     Supplier<Fact<NetworkHealth>> network = () -> Fact.unknown("not measured");
 

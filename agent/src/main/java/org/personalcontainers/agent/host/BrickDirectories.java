@@ -63,15 +63,13 @@ final class BrickDirectories {
   }
 
   /** Returns the brick roots of all volumes. */
-  SortedSet<HostPath> roots() throws IOException {
-    TreeSet<HostPath> all = new TreeSet<>();
-    recordedRoots().values().forEach(all::addAll);
+  SortedMap<VolumeName, List<HostPath>> roots() throws IOException {
     try {
-      allRoots().values().forEach(all::addAll);
+      return allRoots();
     } catch (IOException | UncheckedIOException e) {
       // A failing disk hides only the roots that were not recorded on this system.
+      return recordedRoots();
     }
-    return all;
   }
 
   private SortedMap<VolumeName, List<HostPath>> recordedRoots() throws IOException {

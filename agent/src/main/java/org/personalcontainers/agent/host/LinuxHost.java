@@ -5,9 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
@@ -77,7 +79,11 @@ public final class LinuxHost implements HostSystem {
         new CachedFact<>(
             MACHINE_CACHE_TTL,
             System::nanoTime,
-            () -> toFact(() -> inspector.observe(bricks.roots())));
+            () ->
+                toFact(
+                    () ->
+                        inspector.observe(
+                            bricks.roots().values().stream().flatMap(List::stream).toList())));
     this.glusterdFact =
         new CachedFact<>(cacheTtl, System::nanoTime, () -> toFact(glusterd::observe));
   }
@@ -163,6 +169,11 @@ public final class LinuxHost implements HostSystem {
   @Override
   public Fact<SortedMap<VolumeName, BrickRootContent>> bricks() {
     return toFact(bricks::observe);
+  }
+
+  /** Returns the parent directories of each volume's bricks, or none if they cannot be read. */
+  public Map<VolumeName, List<HostPath>> brickRoots() {
+    return toFact(bricks::roots).ifKnown().orElseGet(TreeMap::new);
   }
 
   @Override

@@ -17,14 +17,20 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
 
 /** The kernel's mount table. Reading it accesses no mount, so a dead mount cannot block it. */
-final class MountTable {
+public final class MountTable {
   static final String GLUSTER = "fuse.glusterfs";
 
   private static final Pattern ESCAPED = Pattern.compile("\\\\([0-7]{3})");
 
   /** One line of the table. If several have the same mount point, the last one is visible. */
-  record MountEntry(
+  public record MountEntry(
       String device, String root, String point, String type, String source, String options) {
+    /** After an error, newer kernels still list an ext4 filesystem as rw, and add an option. */
+    public boolean isReadOnly() {
+      return Arrays.stream(options.split(",", -1))
+          .anyMatch(List.of("ro", "emergency_ro", "shutdown")::contains);
+    }
+
     /**
      * Returns whether this mounts a whole filesystem or subvolume, as opposed to a bind mount of a
      * directory.
@@ -48,7 +54,7 @@ final class MountTable {
   }
 
   /** Parses the content of {@code /proc/<pid>/mountinfo}. */
-  static MountTable parse(String text) {
+  public static MountTable parse(String text) {
     List<MountEntry> entries = new ArrayList<>();
     for (String line : text.split("\n", -1)) {
       parseLine(line).ifPresent(entries::add);
@@ -73,7 +79,9 @@ final class MountTable {
   }
 
   private static String unescape(String field) {
-    return ESCAPED.matcher(field).replaceAll(MountTable::character);
+    return field.indexOf('\\') < 0
+        ? field
+        : ESCAPED.matcher(field).replaceAll(MountTable::character);
   }
 
   private static String character(MatchResult escape) {
@@ -143,6 +151,11 @@ final class MountTable {
         .filter(entry -> !entry.point().equals(mountPoint))
         .filter(entry -> entry.point().equals("/") || isWithin(mountPoint, entry.point()))
         .max(Comparator.comparingInt(entry -> entry.point().length()));
+  }
+
+  /** Returns the mount that holds a path without symbolic links. */
+  public Optional<MountEntry> containing(String path) {
+    return top(path).or(() -> beneath(path));
   }
 
   private static boolean isWithin(String path, String directory) {

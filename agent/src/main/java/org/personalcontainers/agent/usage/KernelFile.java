@@ -7,15 +7,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The content of a file in /proc or /sys. */
-record KernelFile(String text) {
-  static KernelFile read(Path file) throws IOException {
+public record KernelFile(String text) {
+  public static KernelFile read(Path file) throws IOException {
     return new KernelFile(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1));
   }
 
+  /** Returns empty if the kernel does not have the file, or cannot provide its content. */
+  public static Optional<KernelFile> tryRead(Path file) {
+    try {
+      return Optional.of(read(file));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
   /** Returns the entries that match the glob, or none if the directory does not exist. */
-  static List<Path> list(Path directory, String glob) throws IOException {
+  public static List<Path> list(Path directory, String glob) throws IOException {
     List<Path> entries = new ArrayList<>();
     if (Files.isDirectory(directory)) {
       try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory, glob)) {
@@ -26,7 +36,7 @@ record KernelFile(String text) {
   }
 
   /** Returns the first number, or 0 if there is none. */
-  long number() {
+  public long number() {
     try {
       return Long.parseLong(text.strip().split("\\s", 2)[0]);
     } catch (NumberFormatException e) {
@@ -35,7 +45,7 @@ record KernelFile(String text) {
   }
 
   /** Returns the number on the line that starts with the key, or 0 if there is no such line. */
-  long field(String key) {
+  public long field(String key) {
     return text.lines()
         .filter(line -> line.startsWith(key))
         .findFirst()

@@ -86,11 +86,9 @@ public final class UsageEndpoint implements RequestHandler {
 
   /** The sensor of a device that is switched off fails, or reports a value below zero. */
   private static Optional<Integer> temperature(Path zone) {
-    try {
-      long millidegrees = KernelFile.read(zone.resolve("temp")).number();
-      return millidegrees > 0 ? Optional.of(Math.round(millidegrees / 1000f)) : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return KernelFile.tryRead(zone.resolve("temp"))
+        .map(KernelFile::number)
+        .filter(millidegrees -> millidegrees > 0)
+        .map(millidegrees -> Math.round(millidegrees / 1000f));
   }
 }

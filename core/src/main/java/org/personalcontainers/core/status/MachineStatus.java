@@ -15,7 +15,7 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param missingModules kernel modules that networks, mounts or the firewall need but that are
  *     unavailable
  * @param disks usage of the disks that hold Docker's data and the bricks
- * @param readOnly the disks that are read-only, usually because they are failing
+ * @param readOnly the disks that are read-only; only older managers read it
  * @param addresses the interface of each IP address, except for container-only interfaces
  * @param interfaces all names of all interfaces, including those without an address but not
  *     container-only ones; empty if they cannot be listed

@@ -26,6 +26,7 @@ final class HealthDrill implements Drill {
               // Network
 
               // Machines
+              MachineFaults.ALL
 
               // Volumes
 

@@ -47,6 +47,7 @@ final class FindingCollector {
         FindingCode.NODE_IDENTITY_LOST,
         FindingCode.PORT_BLOCKED,
         FindingCode.NETWORK_PARTITION,
+        FindingCode.DISK_FULL,
         FindingCode.DISK_READ_ONLY);
   }
 

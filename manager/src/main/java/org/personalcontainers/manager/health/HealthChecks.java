@@ -15,6 +15,11 @@ final class HealthChecks {
           new NodeHealthCheck(),
 
           // Machines
+          new DiskHealthCheck(),
+          new MemoryHealthCheck(),
+          new RaspberryPiHealthCheck(),
+          new ClockHealthCheck(),
+          new HostConfigurationHealthCheck(),
 
           // Managers
 

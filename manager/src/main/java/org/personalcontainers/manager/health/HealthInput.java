@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -37,6 +40,14 @@ record HealthInput(
    * @param received this manager's clock when the response arrived
    */
   record NodeReport(NodeHealth health, Instant requested, Instant received) {}
+
+  boolean isOpen(FindingCode code, EventSubject subject) {
+    return open.stream().anyMatch(it -> it.code() == code && it.subject().equals(subject));
+  }
+
+  Optional<MachineHealth> machine(NodeName node) {
+    return health(node).flatMap(health -> health.machine().ifKnown());
+  }
 
   Optional<NodeHealth> health(NodeName node) {
     return Optional.ofNullable(nodes.get(node)).map(NodeReport::health);

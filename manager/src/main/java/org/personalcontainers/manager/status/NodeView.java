@@ -118,11 +118,6 @@ public record NodeView(PlanningInput input) {
       case Observation.Reachable(NodeStatus status, var jobs) -> {
         StringJoiner notes = new StringJoiner("; ");
         addUnknown(notes, status);
-        status
-            .machine()
-            .ifKnown()
-            .map(machine -> MachineView.warnings(machine, input.spec()))
-            .ifPresent(warnings -> warnings.forEach(notes::add));
         yield notes.toString();
       }
     };

@@ -1,4 +1,4 @@
-package org.personalcontainers.cli.output;
+package org.personalcontainers.core.api;
 
 import java.util.Locale;
 

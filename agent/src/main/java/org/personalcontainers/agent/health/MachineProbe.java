@@ -1,0 +1,92 @@
+package org.personalcontainers.agent.health;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.personalcontainers.agent.usage.KernelFile;
+import org.personalcontainers.core.health.MachineHealth;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Fact;
+
+/**
+ * Measures the disks, the memory and the hardware. It writes nothing, because a disk can be full.
+ */
+public final class MachineProbe implements Supplier<Fact<MachineHealth>> {
+  /** After this time the caller gets the previous result, and the measurement continues. */
+  private static final Duration TIMEOUT = Duration.ofMillis(500);
+
+  private static final Pattern STALLED = Pattern.compile("full avg10=\\S+ avg60=([0-9]+)");
+
+  private final Path root;
+  private final Supplier<Map<VolumeName, List<HostPath>>> brickRoots;
+  private final DiskProbe disks;
+  private final OomKillProbe oomKills;
+  private final RaspberryPiProbe raspberryPi;
+  private CompletableFuture<Fact<MachineHealth>> pending =
+      CompletableFuture.completedFuture(Fact.unknown("not measured yet"));
+  private volatile Fact<MachineHealth> latest = pending.join();
+
+  public MachineProbe(
+      Path root,
+      Supplier<Map<VolumeName, List<HostPath>>> brickRoots,
+      CommandRunner runner,
+      LongSupplier nanoClock) {
+    this.root = root;
+    this.brickRoots = brickRoots;
+    this.disks = new DiskProbe(root, runner, nanoClock);
+    this.oomKills = new OomKillProbe(root, runner, nanoClock);
+    this.raspberryPi = new RaspberryPiProbe(root, nanoClock);
+  }
+
+  @Override
+  public Fact<MachineHealth> get() {
+    return start()
+        .copy()
+        .completeOnTimeout(latest, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  private synchronized CompletableFuture<Fact<MachineHealth>> start() {
+    if (pending.isDone()) {
+      pending = CompletableFuture.supplyAsync(this::measure, Thread::startVirtualThread);
+    }
+    return pending;
+  }
+
+  Fact<MachineHealth> measure() {
+    try {
+      latest =
+          Fact.known(
+              new MachineHealth(
+                  disks.read(brickRoots.get()), memory(), oomKills.read(), raspberryPi.read()));
+    } catch (IOException | RuntimeException e) {
+      latest = Fact.unknown("cannot measure the machine: " + e);
+    }
+    return latest;
+  }
+
+  private MachineHealth.Memory memory() throws IOException {
+    KernelFile memory = KernelFile.read(root.resolve("proc/meminfo"));
+    return new MachineHealth.Memory(
+        memory.field("MemTotal:") << 10, memory.field("MemAvailable:") << 10, stalledPercent());
+  }
+
+  /** Raspberry Pi OS measures pressure only if the kernel command line has psi=1. */
+  private Optional<Integer> stalledPercent() {
+    return KernelFile.tryRead(root.resolve("proc/pressure/memory"))
+        .map(file -> STALLED.matcher(file.text()))
+        .filter(Matcher::find)
+        .map(match -> Integer.valueOf(match.group(1)));
+  }
+}
