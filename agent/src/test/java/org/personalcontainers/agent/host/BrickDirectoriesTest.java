@@ -140,7 +140,7 @@ class BrickDirectoriesTest {
     Path defaultRoot = root.resolve("gluster/volumes");
     Files.move(defaultRoot, root.resolve("gluster/gone"));
     Files.writeString(defaultRoot, "not a directory");
-    assertEquals(Set.of(ROOT), withoutXattrs().roots());
+    assertEquals(Map.of(DATA, List.of(ROOT)), withoutXattrs().roots());
   }
 
   private void replaceSystemDisk() throws IOException {
@@ -154,7 +154,7 @@ class BrickDirectoriesTest {
     BrickRootContent observed = Objects.requireNonNull(withoutXattrs().observe().get(DATA));
     assertEquals(Map.of(1, new BrickId("id-1")), observed.markers());
     assertEquals(Set.of(1), observed.bricks().keySet());
-    assertEquals(Set.of(ROOT), withoutXattrs().roots());
+    assertEquals(Map.of(DATA, List.of(ROOT)), withoutXattrs().roots());
     withoutXattrs().create(DATA, location(2), NONE_MISSING);
     observed = Objects.requireNonNull(withoutXattrs().observe().get(DATA));
     assertEquals(Set.of(1, 2), observed.markers().keySet());
@@ -169,7 +169,7 @@ class BrickDirectoriesTest {
     withoutXattrs().create(DATA, newBrick, NONE_MISSING);
     BrickRootContent observed = Objects.requireNonNull(withoutXattrs().observe().get(DATA));
     assertEquals(Map.of(1, new BrickId("new")), observed.markers());
-    assertEquals(Set.of(custom), withoutXattrs().roots());
+    assertEquals(Map.of(DATA, List.of(custom)), withoutXattrs().roots());
   }
 
   @Test
