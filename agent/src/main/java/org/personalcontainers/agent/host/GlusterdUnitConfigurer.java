@@ -77,6 +77,20 @@ final class GlusterdUnitConfigurer {
   /** Longer than systemd's own timeout, because a restart whose result is unknown is repeated. */
   private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(6);
 
+  /**
+   * One of these directories changes when a unit starts or stops, when systemd reloads, and when
+   * the unit is enabled, disabled or masked.
+   */
+  private static final List<String> SYSTEMD_STATE =
+      List.of(
+          "/run/systemd/units",
+          "/run/systemd",
+          SystemdClient.UNIT_DIRECTORY,
+          SystemdClient.UNIT_DIRECTORY + "multi-user.target.wants");
+
+  private record CachedProperties(List<String> stamps, List<String> lines) {}
+
+  private volatile CachedProperties cached = new CachedProperties(List.of(), List.of());
   private final NodeFileSystem files;
   private final SystemdClient systemd;
   private final InterruptedPeerHandshakes handshakes;
@@ -114,8 +128,24 @@ final class GlusterdUnitConfigurer {
     return systemd.properties(UNIT, List.of("ActiveState")).contains("ActiveState=active");
   }
 
+  /** Runs systemctl only if systemd's state may have changed, or if the unit was not active. */
+  private List<String> properties() throws IOException {
+    List<String> stamps =
+        SYSTEMD_STATE.stream().flatMap(path -> files.stamp(path).stream()).toList();
+    CachedProperties current = cached;
+    if (stamps.size() < SYSTEMD_STATE.size()
+        || !current.stamps().equals(stamps)
+        || !current.lines().contains("ActiveState=active")) {
+      current =
+          new CachedProperties(
+              stamps, systemd.properties(UNIT, PROPERTIES).lines().map(String::strip).toList());
+      cached = current;
+    }
+    return current.lines();
+  }
+
   GlusterdUnit observe() throws IOException {
-    List<String> lines = systemd.properties(UNIT, PROPERTIES).lines().map(String::strip).toList();
+    List<String> lines = properties();
     boolean hasDropIn =
         has(lines, "Environment=", OPTIONS)
             && has(lines, "ExecStartPre=", "=" + GlusterdPreStartScript.COMMAND + " ")

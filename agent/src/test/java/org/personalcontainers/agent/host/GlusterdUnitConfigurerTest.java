@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +49,29 @@ class GlusterdUnitConfigurerTest {
   private static String asProperties(String dropIn) {
     return dropIn.replaceAll("(?m)^(Exec\\w+)=-(.+)$", "$1={ argv[]=$2 ; ignore_errors=yes }")
         + "UnitFileState=enabled\nActiveState=active\n";
+  }
+
+  @Test
+  void runsSystemctlAgainOnlyAfterSystemdStateChanged() throws IOException {
+    NodeFileSystem later = new NodeFileSystem(root, () -> Long.MAX_VALUE);
+    later.createDirectories("/run/systemd/units");
+    later.createDirectories("/etc/systemd/system/multi-user.target.wants");
+    AtomicInteger calls = new AtomicInteger();
+    GlusterdUnitConfigurer unit =
+        new GlusterdUnitConfigurer(
+            later,
+            (_, _, _) -> {
+              calls.incrementAndGet();
+              return new CommandRunner.Exited(0, "ActiveState=active", "");
+            });
+    unit.observe();
+    unit.observe();
+    assertEquals(1, calls.get());
+
+    Files.move(root.resolve("run/systemd/units"), root.resolve("old"));
+    later.createDirectories("/run/systemd/units");
+    unit.observe();
+    assertEquals(2, calls.get());
   }
 
   @Test
