@@ -28,6 +28,17 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations: {summary: "No manager is the leader. Run: pcctl cluster status"}
       - {eval_time: 9m, alertname: NoLeader, exp_alerts: []}
+  - name: a finding that no other rule covers
+    input_series:
+      - {series: 'personal_containers_manager_finding{code="PORT_BLOCKED",severity="warning",subject="node/pi2"}', values: 1x9}
+      - {series: 'personal_containers_manager_finding{code="NODE_UNREACHABLE",severity="warning",subject="node/pi3"}', values: 1x9}
+      - {series: 'personal_containers_manager_finding{code="CONFIGURATION_NOTICE",severity="info",subject="cluster"}', values: 1x9}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: HealthFinding
+        exp_alerts:
+          - exp_labels: {code: PORT_BLOCKED, severity: warning, subject: node/pi2}
+            exp_annotations: {summary: "PORT_BLOCKED: node/pi2. Run: pcctl cluster status"}
   - name: a service lacks a task
     input_series:
       - {series: 'personal_containers_manager_service_tasks{service="blog_web",state="desired"}', values: 2x9}

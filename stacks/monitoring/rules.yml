@@ -93,6 +93,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.service }} fail. Check its logs."
+      - alert: HealthFinding
+        # The other rules cover the excluded codes.
+        expr: >-
+          max by (code, severity, subject) (personal_containers_manager_finding{severity!="info",
+          code!~"NODE_UNREACHABLE|QUORUM_LOST|SERVICE_DEGRADED|VOLUME_DEGRADED|HEAL_STALLED|DISK_FILLING"})
+        for: 5m
+        annotations:
+          summary: "{{ $labels.code }}: {{ $labels.subject }}. Run: pcctl cluster status"
       - alert: Heartbeat
         expr: vector(1)
         annotations:

@@ -17,6 +17,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.cli.output.UsageLabels;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ByteSizes;
@@ -30,7 +31,6 @@ import picocli.CommandLine.ParseResult;
 final class TopCommand implements ApiGetCommand<ClusterUsage> {
   private static final String NO_STREAM = "--no-stream";
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
-  private static final double GIB = 1 << 30;
 
   @Override
   public String name() {
@@ -116,15 +116,11 @@ final class TopCommand implements ApiGetCommand<ClusterUsage> {
   private static List<String> row(String name, ClusterUsage.Machine machine) {
     return List.of(
         name,
-        format("%.0f%%", machine.cpuMillicores() / 10.0 / machine.cpus()),
-        usedOfTotal(machine.memoryUsedBytes(), machine.memoryTotalBytes()),
-        usedOfTotal(machine.diskUsedBytes(), machine.diskTotalBytes()),
+        UsageLabels.cpu(machine),
+        UsageLabels.memory(machine),
+        UsageLabels.disk(machine),
         machine.temperatureCelsius().map(celsius -> celsius + "°C").orElse("-"),
         "Reachable");
-  }
-
-  private static String usedOfTotal(long used, long total) {
-    return format("%.1f", used / GIB) + format("/%.1f GiB", total / GIB);
   }
 
   private static TextTable services(ClusterUsage usage) {

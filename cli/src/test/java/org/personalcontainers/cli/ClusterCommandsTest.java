@@ -84,30 +84,34 @@ final class ClusterCommandsTest {
 
   @Test
   void statusShowsClusterAndNodes() {
-    String status = fixture.run("cluster", "status").out();
-    assertTrue(status.startsWith("Cluster:  home (revision 1)\nState:    Converged\n"), status);
-    for (String node : List.of("pi1", "pi2", "pi3")) {
-      assertTrue(status.contains("\n" + node + " "), status);
-    }
+    FakeClusterAccess cluster = fixture.apiFixture().cluster();
+    cluster.connect(member("pi2"), new FollowerProgress(0, Duration.ZERO));
+    cluster.connect(member("pi3"), new FollowerProgress(0, Duration.ZERO));
+    CliResult status = fixture.run("cluster", "status");
+    assertEquals(
+        """
+        Cluster:  home (revision 1)
+        Health:   HEALTHY
+        State:    Converged
+        Leader:   pi1 (quorum 3/3)
+
+        NODE  ADDRESS       ROLE     STATUS  AVAILABILITY  CPU  MEMORY
+        pi1   192.168.1.11  manager  Ready   active        0%   1.0/4.0 GiB
+        pi2   192.168.1.12  manager  Ready   active        0%   1.0/4.0 GiB
+        pi3   192.168.1.13  manager  Ready   active        0%   1.0/4.0 GiB
+        """,
+        status.out());
+    assertEquals(ExitCode.SUCCESS, status.code());
   }
 
   @Test
-  void statusShowsRaftMembers() {
+  void statusShowsUnreachableManager() {
     FakeClusterAccess cluster = fixture.apiFixture().cluster();
     cluster.connect(member("pi2"), new FollowerProgress(0, Duration.ofMillis(100)));
     cluster.connect(member("pi3"), new FollowerProgress(4, Duration.ofSeconds(40)));
     String status = fixture.run("cluster", "status").out();
-    assertTrue(
-        status.contains(
-            """
-            Leader:   pi1 (quorum 2/3)
-
-            MANAGER  STATUS
-            pi1      Leader
-            pi2      Reachable
-            pi3      Unreachable
-            """),
-        status);
+    assertTrue(status.contains("Leader:   pi1 (quorum 2/3)\n"), status);
+    assertTrue(status.contains("(node/pi3, for 1s)\n"), status);
   }
 
   private static MemberId member(String node) {

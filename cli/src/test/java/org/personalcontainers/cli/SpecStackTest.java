@@ -141,7 +141,7 @@ final class SpecStackTest {
     fixture.run("stack", "rm", "core", "--yes");
     applyStacks("  core: {set: {domain: example.org}}\n  mine: {}\n");
     String status = fixture.run("cluster", "status").out();
-    assertTrue(status.contains("run: pcctl stack deploy core"), status);
+    assertTrue(status.contains("Run: pcctl stack deploy core"), status);
     applyStacks("  core: {set: {domain: example.net}}\n");
     assertTrue(storedDocuments().contains("admin.example.net"), storedDocuments());
   }

@@ -39,11 +39,12 @@ final class StuckStepStatusTest {
       NodeStep mount = (NodeStep) cluster.lastPass().orElseThrow().plan().steps().getFirst();
       cluster.markDelayed(mount, new StepResult.Retry("no brick is reachable"));
       String status = fixture.run("cluster", "status").out();
-      assertTrue(status.contains("State:    Retrying: see the node status"), status);
-      String step = "mount volume docker at /opt/docker";
+      assertTrue(status.contains("State:    Retrying\n"), status);
       assertTrue(
-          status.contains("Reachable: retrying: " + step + ": no brick is reachable"), status);
-      assertTrue(status.contains("node         retrying: pi1: " + step), status);
+          status.contains(
+              "RECONCILIATION_BLOCKED: Retrying: pi1: mount volume docker at /opt/docker: no brick"
+                  + " is reachable."),
+          status);
     }
   }
 }

@@ -3,14 +3,19 @@ package org.personalcontainers.cli.change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.cli.output.FindingLines;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.cli.output.UsageLabels;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.ClusterUsage;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.spec.NodeName;
 
 /** Formats the cluster status as tables and as progress lines. */
@@ -24,9 +29,40 @@ public final class StatusTables {
   public static List<TextTable> tables(ClusterStatus status) {
     return List.of(
         summary(status),
-        managers(status.managers()),
-        nodes(status.nodes()),
-        PlanTables.waiting(status.waiting()));
+        nodesWithUsage(status),
+        activeSteps(status),
+        PlanTables.waiting(waitingWithoutFinding(status)),
+        FindingLines.table(status.health()));
+  }
+
+  /** These items become findings only if they last. Findings explain them, if there are any. */
+  private static List<PlanResponse.Wait> waitingWithoutFinding(ClusterStatus status) {
+    return status.waiting().stream()
+        .filter(_ -> status.health().health() == HealthState.HEALTHY)
+        .filter(wait -> wait.kind() != PlanResponse.Kind.UNMANAGED)
+        .toList();
+  }
+
+  private static TextTable nodesWithUsage(ClusterStatus status) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("NODE", "ADDRESS", "ROLE", "STATUS", "AVAILABILITY", "CPU", "MEMORY"));
+    for (ClusterStatus.Node node : status.nodes()) {
+      Optional<ClusterUsage.Machine> usage =
+          status.usage().stream()
+              .filter(measured -> measured.name().equals(node.name()))
+              .flatMap(measured -> measured.usage().stream())
+              .findFirst();
+      rows.add(
+          List.of(
+              node.name().value(),
+              node.address().map(Object::toString).orElse("-"),
+              node.role().map(StatusTables::lowerCase).orElse("-"),
+              StateLabels.ofConstant(node.state().name()),
+              node.availability().map(StatusTables::lowerCase).orElse("-"),
+              usage.map(UsageLabels::cpu).orElse("-"),
+              usage.map(UsageLabels::memory).orElse("-")));
+    }
+    return new TextTable(rows);
   }
 
   /**
@@ -56,7 +92,8 @@ public final class StatusTables {
   private static TextTable summary(ClusterStatus status) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("Cluster:", status.cluster() + " (revision " + status.revision() + ")"));
-    rows.add(List.of("State:", StateLabels.of(describeState(status))));
+    rows.add(List.of("Health:", status.health().health().name()));
+    rows.add(List.of("State:", StateLabels.of(shortState(status))));
     rows.add(
         List.of("Leader:", status.leader().map(leader -> leader + quorum(status)).orElse("none")));
     status.cached().map(StatusTables::cachedRow).ifPresent(rows::add);
@@ -79,15 +116,14 @@ public final class StatusTables {
         source + HumanDurations.format(Duration.ofSeconds(cached.ageSeconds())) + " ago");
   }
 
-  /** Lists the Raft members. */
-  private static TextTable managers(List<ClusterStatus.Manager> managers) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("MANAGER", "STATUS"));
-    managers.forEach(
-        manager ->
-            rows.add(
-                List.of(manager.node().value(), StateLabels.ofConstant(manager.state().name()))));
-    return new TextTable(managers.isEmpty() ? List.of() : rows);
+  /** Leaves the reasons to the findings. */
+  private static String shortState(ClusterStatus status) {
+    return switch (status.state()) {
+      case CONVERGED -> describeState(status);
+      case RECONCILING -> isOnlyRetrying(status) ? "retrying" : "reconciling";
+      case BLOCKED, APPROVAL_REQUIRED, MANUAL_ACTION_REQUIRED ->
+          StateLabels.inWords(status.state().name());
+    };
   }
 
   private static String describeState(ClusterStatus status) {
@@ -117,7 +153,7 @@ public final class StatusTables {
         && status.nodes().stream().allMatch(node -> node.activities().isEmpty());
   }
 
-  /** Like the node table of the cluster status, with each node's version of Docker Engine. */
+  /** Like {@link #nodes}, with each node's version of Docker Engine. */
   public static TextTable nodesWithEngine(List<ClusterStatus.Node> nodes) {
     List<List<String>> rows = nodeRows(nodes);
     for (int i = 0; i < rows.size(); i++) {

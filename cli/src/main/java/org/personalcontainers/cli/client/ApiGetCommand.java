@@ -20,6 +20,10 @@ public interface ApiGetCommand<T> extends CliCommand {
 
   List<TextTable> tables(T response);
 
+  default ExitCode exitCode(T response) {
+    return ExitCode.SUCCESS;
+  }
+
   @Override
   default ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
@@ -29,7 +33,7 @@ public interface ApiGetCommand<T> extends CliCommand {
       new ResponseOutput<>(
               JsonCodec.large(request.endpoint().responseType()), response, tables(response))
           .print(console.out(), format);
-      return ExitCode.SUCCESS;
+      return exitCode(response);
     }
   }
 

@@ -16,6 +16,7 @@ import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.json.JsonCodec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -31,7 +32,7 @@ final class ClusterStatusCommand implements ApiGetCommand<ClusterStatus> {
 
   @Override
   public String summary() {
-    return "Show the status of the cluster and its nodes";
+    return "Show the health of the cluster, its nodes and its problems";
   }
 
   @Override
@@ -40,6 +41,10 @@ final class ClusterStatusCommand implements ApiGetCommand<ClusterStatus> {
             this,
             "pcctl cluster status [--watch] [--output FORMAT]",
             List.of(
+                "The health is HEALTHY, DEGRADED or CRITICAL. Each problem is listed as a finding, with",
+                "a code and a remedy. The exit code is 1 unless the cluster is healthy. Findings with",
+                "the severity info are advice, and affect neither the health nor the exit code.",
+                "",
                 "With --watch, waits until the cluster has converged (exit code 0) or needs an"
                     + " operator.",
                 "If you need to act, the command lists the remaining work and exits with code 4 or"
@@ -56,6 +61,11 @@ final class ClusterStatusCommand implements ApiGetCommand<ClusterStatus> {
   @Override
   public List<TextTable> tables(ClusterStatus response) {
     return StatusTables.tables(response);
+  }
+
+  @Override
+  public ExitCode exitCode(ClusterStatus response) {
+    return response.health().health() == HealthState.HEALTHY ? ExitCode.SUCCESS : ExitCode.FAILURE;
   }
 
   @Override

@@ -22,7 +22,8 @@ record StatusLoad(Duration duration) {
       end=$(($(date +%s) + $1)) succeeded=0 failed=0
       while [ "$(date +%s)" -lt "$end" ]; do
         for request in 'pcctl cluster status' 'pcctl cluster plan' "$api/v1/status" "$api/v1/cluster"; do
-          if $request > /dev/null 2>&1; then succeeded=$((succeeded + 1)); else failed=$((failed + 1)); fi
+          # pcctl also fails if the cluster is not healthy, but then it still prints its result.
+          if [ -n "$($request 2>/dev/null)" ]; then succeeded=$((succeeded + 1)); else failed=$((failed + 1)); fi
         done
         sleep 1
       done

@@ -22,6 +22,7 @@ final class HealthDrill implements Drill {
   private static final List<HealthFault> FAULTS =
       Stream.<List<HealthFault>>of(
               // Nodes
+              List.of(new DeadNodeFault()),
 
               // Network
 

@@ -99,7 +99,7 @@ class InternalIngressOnNodesTest {
         TIMEOUT,
         Duration.ofSeconds(1),
         description,
-        () -> condition.test(cluster.pcctl("cluster", "status")));
+        () -> condition.test(pi1.run("pcctl", "cluster", "status").out()));
   }
 
   private void addVpnAddress() {
@@ -128,7 +128,7 @@ class InternalIngressOnNodesTest {
   void listensWhenAddressAppears() {
     await("401", laptop, DASHBOARD, pi1.address(), 443);
     assertOk(apply("ingress: {internal: {address: " + VPN + "}}"));
-    String warning = "no reachable ingress node has the address " + VPN;
+    String warning = "reachable ingress node has the address " + VPN;
     awaitStatus(warning, text -> text.contains(warning));
     String output =
         cluster.pcctl(

@@ -72,8 +72,9 @@ class IngressOnNodesTest extends IngressContract {
     return cluster.nodes().stream()
         .filter(
             node ->
-                pi1.output("pcctl", "cluster", "status")
-                    .contains("\n" + node.name() + "      Leader"))
+                pi1.run("pcctl", "cluster", "status")
+                    .out()
+                    .contains("\nLeader:   " + node.name() + " "))
         .findFirst()
         .orElseThrow();
   }

@@ -90,6 +90,9 @@ class SmokeTest {
     for (String command : readmeCommands.subList(1, readmeCommands.size())) {
       if (command.startsWith("curl ")) {
         lab.nodes().forEach(this::awaitHttps);
+      } else if (command.equals("pcctl cluster status")) {
+        Await.until(TIMEOUT, "a healthy cluster", () -> pi1.run("sh", "-c", command).ok());
+        run(command);
       } else {
         run(command);
       }

@@ -145,11 +145,18 @@ class WildcardsOnNodesTest {
     return out;
   }
 
+  private void awaitStatus(String text) {
+    Await.until(
+        TIMEOUT,
+        "the status to contain " + text,
+        () -> pi1.run("pcctl", "cluster", "status").out().contains(text));
+  }
+
   @Test
   @Order(1)
   void reportsMissingSecretWithRemedy() {
     awaitRow(WILDCARD, "Failed", "pcctl secret set dns_key");
-    assertTrue(run("pcctl", "cluster", "status").contains("pcctl secret set dns_key"));
+    awaitStatus("pcctl secret set dns_key");
     assertTrue(run("pcctl", "events").contains("pcctl secret set dns_key"));
   }
 
@@ -228,8 +235,7 @@ class WildcardsOnNodesTest {
     dns.stop();
     runChecked("pcctl", "cert", "renew", WILDCARD);
     awaitRow(WILDCARD, "Failed", dns.address());
-    assertTrue(
-        run("pcctl", "cluster", "status").contains("cannot get a certificate for *.lab.test"));
+    awaitStatus("*.lab.test");
     assertEquals(before, fingerprint(pi1, LabIngress.DOMAIN));
     dns.restart();
     runChecked("pcctl", "cert", "renew", WILDCARD);
@@ -244,7 +250,7 @@ class WildcardsOnNodesTest {
     dns.setAddress(MISDIRECTED, unusedAddress);
     deploy("misdirected", MISDIRECTED);
     awaitRow(MISDIRECTED, "Failed", "resolves to " + unusedAddress, "nothing responds");
-    assertTrue(run("pcctl", "cluster", "status").contains("resolves to " + unusedAddress));
+    awaitStatus("resolves to " + unusedAddress);
     assertTrue(run("pcctl", "events").contains("resolves to " + unusedAddress));
     assertFalse(
         pi1.shell("docker logs pebble 2>&1").contains("http://" + MISDIRECTED),

@@ -1,7 +1,11 @@
 package org.personalcontainers.manager.health;
 
 import java.util.List;
+import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.manager.reconciler.InternalErrors;
 
 /** All health checks. Causes come before their consequences. */
 final class HealthChecks {
@@ -30,13 +34,26 @@ final class HealthChecks {
           // Alerts
 
           // Reconciliation
+          new SwarmHealthCheck(),
           new ReconciliationHealthCheck());
 
   private HealthChecks() {}
 
   static List<Finding> evaluate(HealthInput input) {
     FindingCollector findings = new FindingCollector(input.now());
-    ALL.forEach(check -> check.check(input, findings));
+    for (HealthCheck check : ALL) {
+      try {
+        check.check(input, findings);
+      } catch (RuntimeException e) {
+        findings.add(
+            FindingCode.HEALTH_UNKNOWN,
+            Severity.WARNING,
+            EventSubject.CLUSTER,
+            "%s failed: %s."
+                .formatted(check.getClass().getSimpleName(), InternalErrors.describe(e)),
+            "The other findings are still valid. Please report this bug.");
+      }
+    }
     return findings.all();
   }
 }

@@ -1,21 +1,214 @@
 package org.personalcontainers.manager.health;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.NodeStatus;
 
-/** Reports the work that the reconciler cannot do, unless an earlier finding explains it. */
+/**
+ * Reports the work that the reconciler cannot do and the facts that are unknown, unless an earlier
+ * finding explains them. It runs last, so that no problem goes unreported.
+ */
 final class ReconciliationHealthCheck implements HealthCheck {
+  private static final int MAX_ITEMS = 3;
+
+  /** The findings that make the state of other nodes and of the whole cluster unknown too. */
+  private static final FindingCode[] OUTAGES = {
+    FindingCode.NODE_UNREACHABLE,
+    FindingCode.NODE_IDENTITY_LOST,
+    FindingCode.PORT_BLOCKED,
+    FindingCode.NETWORK_PARTITION,
+    FindingCode.DISK_READ_ONLY,
+    FindingCode.DISK_FULL,
+    FindingCode.SWARM_UNAVAILABLE
+  };
+
+  private record FindingKey(FindingCode code, EventSubject subject) {}
+
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    if (input.status().state() == ClusterStatus.State.APPROVAL_REQUIRED) {
-      findings.add(
-          FindingCode.APPROVAL_REQUIRED,
-          Severity.WARNING,
-          EventSubject.CLUSTER,
-          "A step needs an approval.",
-          "To review it, run: pcctl cluster approvals");
+    if (findings.has(FindingCode.QUORUM_LOST)) {
+      return;
     }
+    Map<FindingKey, List<PlanResponse.Wait>> groups = new LinkedHashMap<>();
+    Stream.concat(input.status().waiting().stream(), unknownFacts(input))
+        .filter(wait -> !isProgress(wait, input.status()) && !isExplained(wait, findings))
+        .forEach(
+            wait ->
+                groups
+                    .computeIfAbsent(
+                        new FindingKey(code(wait.kind()), subject(wait)), _ -> new ArrayList<>())
+                    .add(wait));
+    groups.forEach((key, waits) -> add(key, waits, findings));
+    addMissingReports(input, findings);
+  }
+
+  private static FindingCode code(PlanResponse.Kind kind) {
+    return switch (kind) {
+      case APPROVAL -> FindingCode.APPROVAL_REQUIRED;
+      case MANUAL_ACTION -> FindingCode.MANUAL_ACTION_REQUIRED;
+      case NODE, DEPENDENCY, SAFETY, RETRY -> FindingCode.RECONCILIATION_BLOCKED;
+      case UNMANAGED -> FindingCode.CONFIGURATION_NOTICE;
+    };
+  }
+
+  private static EventSubject subject(PlanResponse.Wait wait) {
+    return wait.node().map(EventSubject::node).orElseGet(() -> resource(wait));
+  }
+
+  private static EventSubject resource(PlanResponse.Wait wait) {
+    for (EventSubject.Kind kind : List.of(EventSubject.Kind.STACK, EventSubject.Kind.VOLUME)) {
+      if (wait.subject().startsWith(kind.code() + " ")) {
+        return kind.named(wait.subject().substring(kind.code().length() + 1));
+      }
+    }
+    return EventSubject.CLUSTER;
+  }
+
+  /** Returns the first unknown fact of each node that the planner is not waiting for. */
+  private static Stream<PlanResponse.Wait> unknownFacts(HealthInput input) {
+    Set<NodeName> awaited =
+        input.status().waiting().stream()
+            .filter(wait -> wait.kind() == PlanResponse.Kind.NODE)
+            .flatMap(wait -> wait.node().stream())
+            .collect(Collectors.toSet());
+    return input.cluster().statuses().values().stream()
+        .filter(status -> !awaited.contains(status.node()))
+        .flatMap(
+            status ->
+                Stream.of(
+                        unknown(status, "host", status.host()),
+                        unknown(status, "networks", status.networks()),
+                        unknown(status, "gluster pool", status.pool()),
+                        unknown(status, "volume bricks", status.bricks()),
+                        unknown(status, "volume mounts", status.mounts()))
+                    .flatMap(Optional::stream)
+                    .limit(1));
+  }
+
+  private static Optional<PlanResponse.Wait> unknown(NodeStatus status, String name, Fact<?> fact) {
+    return fact instanceof Fact.Unknown<?>(String reason)
+        ? Optional.of(
+            new PlanResponse.Wait(
+                PlanResponse.Kind.NODE,
+                name,
+                Optional.of(status.node()),
+                "%s on %s: unknown: %s".formatted(name, status.node(), reason),
+                Optional.empty()))
+        : Optional.empty();
+  }
+
+  /** Steps that wait for a running step are normal, and so are heals while files are written. */
+  private static boolean isProgress(PlanResponse.Wait wait, ClusterStatus status) {
+    return (wait.kind() == PlanResponse.Kind.DEPENDENCY
+            && status.state() == ClusterStatus.State.RECONCILING)
+        || (wait.kind() == PlanResponse.Kind.RETRY && wait.subject().startsWith("volume "));
+  }
+
+  private static boolean isExplained(PlanResponse.Wait wait, FindingCollector findings) {
+    if (wait.subject().equals("certificates")) {
+      return findings.has(FindingCode.CERTIFICATE_NOT_RENEWED);
+    }
+    return switch (wait.kind()) {
+      case APPROVAL, RETRY -> false;
+      case UNMANAGED -> findings.has(resource(wait), FindingCode.VOLUME_NOT_REPLICATED);
+      case MANUAL_ACTION ->
+          isNodeExplained(wait, findings)
+              || findings.has(
+                  resource(wait), FindingCode.DEPLOYMENT_FAILED, FindingCode.BRICK_EMPTIED);
+      case NODE, DEPENDENCY, SAFETY ->
+          findings.has(OUTAGES) || isConsequenceOfComponent(wait, findings);
+    };
+  }
+
+  private static boolean isNodeExplained(PlanResponse.Wait wait, FindingCollector findings) {
+    return wait.node()
+        .filter(
+            node ->
+                findings.explainsOutageOf(node)
+                    || findings.has(EventSubject.node(node), FindingCode.DISK_FULL))
+        .isPresent();
+  }
+
+  private static boolean isConsequenceOfComponent(
+      PlanResponse.Wait wait, FindingCollector findings) {
+    if (wait.subject().equals("managers")) {
+      return findings.has(FindingCode.MANAGER_UNREACHABLE, FindingCode.RAFT_LOG_DAMAGED);
+    }
+    if (wait.subject().contains("volume ")) {
+      return findings.has(
+          FindingCode.VOLUME_DEGRADED, FindingCode.VOLUME_UNAVAILABLE, FindingCode.BRICK_EMPTIED);
+    }
+    return findings.has(subject(wait), FindingCode.NODE_NOT_READY, FindingCode.DEPLOYMENT_FAILED);
+  }
+
+  /** The text of a waiting item has the form {@code problem; remedy}. The remedy is optional. */
+  private static void add(
+      FindingKey key, List<PlanResponse.Wait> waits, FindingCollector findings) {
+    List<String> messages = new ArrayList<>();
+    Set<String> remedies = new LinkedHashSet<>();
+    for (PlanResponse.Wait wait : waits.stream().limit(MAX_ITEMS).toList()) {
+      String text =
+          String.join(" ", wait.text().lines().map(String::strip).toList())
+              .replace(
+                  "; left unchanged", "; the cluster leaves it unchanged. No action is needed.");
+      boolean hasRemedy =
+          wait.kind() != PlanResponse.Kind.SAFETY && wait.kind() != PlanResponse.Kind.APPROVAL;
+      List<String> parts = List.of(text.split("; ", hasRemedy ? 2 : 1));
+      boolean startsWithNode = wait.node().filter(node -> text.startsWith(node + ":")).isPresent();
+      messages.add(capitalize((startsWithNode ? "node " : "") + parts.getFirst()) + ".");
+      remedies.add(parts.size() > 1 ? capitalize(parts.getLast()) : defaultRemedy(wait));
+    }
+    if (waits.size() > MAX_ITEMS) {
+      messages.add("The plan has %d more such items.".formatted(waits.size() - MAX_ITEMS));
+      remedies.add("To list all items, run: pcctl cluster plan");
+    }
+    findings.add(
+        key.code(),
+        key.code() == FindingCode.CONFIGURATION_NOTICE ? Severity.INFO : Severity.WARNING,
+        key.subject(),
+        String.join(" ", messages),
+        String.join("\n", remedies));
+  }
+
+  private static String defaultRemedy(PlanResponse.Wait wait) {
+    if (wait.approval().isPresent()) {
+      return "The step can destroy data. To allow it, run: pcctl cluster approve "
+          + wait.approval().get();
+    }
+    return wait.node()
+        .map(node -> "For details, run on " + node + ": journalctl -u personal-containers-agent")
+        .orElse("For details, run: pcctl cluster plan");
+  }
+
+  private static void addMissingReports(HealthInput input, FindingCollector findings) {
+    for (NodeName node : input.cluster().statuses().keySet()) {
+      if (input.health(node).isEmpty() && !findings.explainsOutageOf(node)) {
+        findings.add(
+            FindingCode.HEALTH_UNKNOWN,
+            Severity.WARNING,
+            EventSubject.node(node),
+            "The agent on %s does not report the health of its node.".formatted(node),
+            "If it is older than the managers, upgrade it. Otherwise, run on %s: journalctl -u personal-containers-agent"
+                .formatted(node));
+      }
+    }
+  }
+
+  static String capitalize(String text) {
+    return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 }

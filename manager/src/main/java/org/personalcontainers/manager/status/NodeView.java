@@ -83,11 +83,18 @@ public record NodeView(PlanningInput input) {
         Optional.of(node.address()),
         reachability,
         note(node.name()),
-        member.map(SwarmNode::role),
+        member.or(() -> memberNamed(node.name())).map(SwarmNode::role),
         Optional.of(member.map(SwarmNode::availability).orElse(node.availability())),
         input.status(node.name()).flatMap(NodeStatus::engineVersion),
         labels,
         runningSteps(node.name()));
+  }
+
+  /** An unreachable node does not report its swarm ID, so it is looked up by its host name. */
+  private Optional<SwarmNode> memberNamed(NodeName node) {
+    return members().stream()
+        .filter(member -> member.hostname().equals(node) && input.status(node).isEmpty())
+        .findFirst();
   }
 
   private ClusterStatus.Node unmanaged(SwarmNode member) {
