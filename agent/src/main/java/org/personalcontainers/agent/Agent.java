@@ -30,6 +30,7 @@ import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.agent.health.HealthEndpoint;
 import org.personalcontainers.agent.health.MachineProbe;
+import org.personalcontainers.agent.health.NetworkMonitor;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.agent.ingress.AcmeChallengeServer;
@@ -124,6 +125,7 @@ final class Agent implements AutoCloseable {
   private final RevokedKeysFile revokedKeys;
   private final DockerEngine docker;
   private final LinuxHost host;
+  private final NetworkMonitor networkMonitor;
   private final StatusPoller poller;
   private final UploadEndpoint uploads;
   private final MountMaintenanceLoop mountMaintenance;
@@ -153,6 +155,9 @@ final class Agent implements AutoCloseable {
             paths.root(), createCommandRunner(log, restart), FACT_CACHE_TTL, challenges::update);
     restoreIngress(host, log);
     refreshHostConfig(host, log);
+    this.networkMonitor =
+        new NetworkMonitor(
+            node, paths.root(), host::nodes, new ProcessCommandRunner(List.of()), log);
     this.mountMaintenance = new MountMaintenanceLoop(host, log);
     this.uploads = new UploadEndpoint(paths.root(), host::mounts);
     this.recorder = new StepRecorder(log);
@@ -242,6 +247,9 @@ final class Agent implements AutoCloseable {
     Thread.ofVirtual().name("mount-maintenance").start(agent.mountMaintenance::run);
     Thread.ofVirtual().name("internal-ingress").start(agent::followAddresses);
     Thread.ofVirtual().name("prometheus-files").start(() -> agent.prometheusFiles().run(log));
+    if (paths.isRealHost()) {
+      Thread.ofVirtual().name("network-monitor").start(agent.networkMonitor::run);
+    }
     return agent;
   }
 
@@ -349,7 +357,7 @@ final class Agent implements AutoCloseable {
         new MachineProbe(
             paths.root(), host::brickRoots, new ProcessCommandRunner(List.of()), System::nanoTime);
 
-    Supplier<Fact<NetworkHealth>> network = () -> Fact.unknown("not measured");
+    Supplier<Fact<NetworkHealth>> network = networkMonitor;
 
     Supplier<Fact<StorageHealth>> storage = () -> Fact.unknown("not measured");
 

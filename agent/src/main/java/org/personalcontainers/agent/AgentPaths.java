@@ -26,6 +26,11 @@ record AgentPaths(Path root, int portNumber) {
         Integer.getInteger(PORT_PROPERTY, AgentAddress.AGENT_PORT));
   }
 
+  /** Returns false in tests and training runs, which must not change this machine. */
+  boolean isRealHost() {
+    return root.equals(root.getRoot());
+  }
+
   Path stateDirectory() {
     return root.resolve("var/lib/personal-containers/agent");
   }

@@ -156,6 +156,11 @@ public final class LinuxHost implements HostSystem {
                 Optional.of(macvlan.observe())));
   }
 
+  /** Returns the nodes in the hosts file. Cheap while the file is unchanged. */
+  public Fact<SortedMap<NodeName, IpAddress>> nodes() {
+    return toFact(hosts::read);
+  }
+
   @Override
   public Fact<MachineStatus> machine() {
     return machine.get();

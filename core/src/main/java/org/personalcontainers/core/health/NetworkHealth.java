@@ -1,4 +1,36 @@
 package org.personalcontainers.core.health;
 
-/** The health of the connections from a node to the other nodes. */
-public record NetworkHealth() {}
+import java.util.List;
+import org.personalcontainers.core.spec.NodeName;
+
+/**
+ * The health of the connections from a node to the other nodes.
+ *
+ * @param answersUdpProbes if false, failed UDP probes of this node prove nothing
+ * @param peers the nodes that were probed recently; a single failure is omitted
+ */
+public record NetworkHealth(boolean answersUdpProbes, List<Peer> peers) {
+  public NetworkHealth {
+    peers = List.copyOf(peers);
+  }
+
+  /**
+   * The result of the probes of another node.
+   *
+   * @param blocked the ports that failed repeatedly while other ports answered
+   */
+  public record Peer(NodeName node, Reachability reachability, List<ClusterPort> blocked) {
+    public Peer {
+      blocked = List.copyOf(blocked);
+    }
+  }
+
+  /** Which directions work. */
+  public enum Reachability {
+    /** At least one port of the peer answers. */
+    REACHABLE,
+    /** No port of the peer answers, but its own probes arrive. */
+    INBOUND_ONLY,
+    UNREACHABLE
+  }
+}
