@@ -11,7 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 /** A long-running local process. Its output is polled, so a read never blocks. */
 final class LocalProcessSession implements CommandRunner.Session {
   private static final int MAX_RESPONSE_LENGTH = 4 << 20;
-  private static final Duration POLL_INTERVAL = Duration.ofNanos(500_000);
+  private static final Duration MIN_PAUSE = Duration.ofNanos(500_000);
+  private static final Duration MAX_PAUSE = Duration.ofMillis(50);
 
   private final Process process;
   private final InputStream stdout;
@@ -53,13 +54,16 @@ final class LocalProcessSession implements CommandRunner.Session {
   }
 
   private boolean awaitOutput(long deadline) throws IOException {
+    long start = System.nanoTime();
     while (stdout.available() == 0) {
       if (!process.isAlive()
           || System.nanoTime() > deadline
           || Thread.currentThread().isInterrupted()) {
         return stdout.available() > 0;
       }
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      // The pause grows, because each wake-up costs CPU time.
+      long pause = (System.nanoTime() - start) / 4;
+      LockSupport.parkNanos(Math.clamp(pause, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos()));
     }
     return true;
   }

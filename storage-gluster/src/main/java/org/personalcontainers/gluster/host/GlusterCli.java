@@ -27,6 +27,20 @@ final class GlusterCli {
         .orElseGet(() -> queryInNewProcess(args));
   }
 
+  /** Like {@link #run}, but uses the shell of the preceding local queries instead of a process. */
+  GlusterReply queryPeers(Duration timeout, String... args) {
+    String command = String.join(" ", args);
+    long deadline = System.nanoTime() + timeout.toNanos();
+    return shell
+        .queryPeers(command, timeout)
+        .map(output -> parse(0, output, ""))
+        .orElseGet(
+            () ->
+                System.nanoTime() - deadline < 0
+                    ? run(timeout, args)
+                    : new GlusterReply.NoResponse("\"gluster " + command + "\" timed out"));
+  }
+
   private GlusterReply queryInNewProcess(String... args) {
     GlusterReply reply = run(LOCAL_QUERY_TIMEOUT, args);
     if (!(reply instanceof GlusterReply.NoResponse)) {

@@ -29,7 +29,8 @@ final class GlusterShell {
   private final CommandRunner runner;
   private final Duration timeout;
   private final Duration idleTimeout;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock(true);
+  private volatile boolean waitingForPeers;
   private Optional<Session> session = Optional.empty();
   private boolean enabled = true;
   private long lastUsed;
@@ -55,15 +56,32 @@ final class GlusterShell {
    * glusterd. The caller then runs a separate process, which reports the error.
    */
   Optional<String> query(String command) {
+    return waitingForPeers ? Optional.empty() : sendIfEnabled(command, timeout);
+  }
+
+  /**
+   * Runs a query that can wait long for other nodes. Meanwhile, {@link #query} returns empty
+   * instead of waiting too. Only one thread may call this at a time.
+   */
+  Optional<String> queryPeers(String command, Duration peerTimeout) {
+    waitingForPeers = true;
+    try {
+      return sendIfEnabled(command, peerTimeout);
+    } finally {
+      waitingForPeers = false;
+    }
+  }
+
+  private Optional<String> sendIfEnabled(String command, Duration timeout) {
     lock.lock();
     try {
-      return enabled ? send(command) : Optional.empty();
+      return enabled ? send(command, timeout) : Optional.empty();
     } finally {
       lock.unlock();
     }
   }
 
-  private Optional<String> send(String command) {
+  private Optional<String> send(String command, Duration timeout) {
     Optional<String> response =
         openSession().flatMap(open -> open.request(command, RESPONSE_END, timeout));
     lastUsed = System.nanoTime();

@@ -149,7 +149,11 @@ final class VolumeInspector {
 
   /** A status query for all volumes succeeds but omits the volumes whose lock it could not get. */
   private GlusterReply status(List<GlusterVolumeInfo> running) {
-    GlusterReply reply = gluster.run(STATUS_TIMEOUT, "volume", "status");
+    // If glusterd restarts during the query, only a separate process fails without a delay.
+    GlusterReply reply =
+        isBackgroundPoll.getAsBoolean()
+            ? gluster.queryPeers(STATUS_TIMEOUT, "volume", "status")
+            : gluster.run(STATUS_TIMEOUT, "volume", "status");
     return reply
         .toFact(BrickProcesses::of)
         .ifKnown()

@@ -52,6 +52,15 @@ class GlusterShellTest {
   }
 
   @Test
+  void queryToPeersWaitsLongerThanLocalQuery() {
+    GlusterShell shell =
+        new GlusterShell(shells.script("sleep 0.1; " + ECHO), Duration.ofMillis(1), LONG_TIMEOUT);
+    assertEquals(
+        response("volume status"),
+        shell.queryPeers("volume status", LONG_TIMEOUT).map(String::strip));
+  }
+
+  @Test
   void staysDisabledAfterFailureUntilEnabled() {
     GlusterShell shell = newShell("read line; echo half");
     assertEquals(Optional.empty(), query(shell, "pool list"));
