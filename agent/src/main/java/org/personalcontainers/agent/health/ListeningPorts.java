@@ -2,6 +2,7 @@ package org.personalcontainers.agent.health;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,7 @@ final class ListeningPorts {
             .map(ClusterPort::tcp)
             .filter(port -> port.purpose().isPresent())
             .forEach(ports::add);
-      } catch (IOException e) {
+      } catch (IOException | UncheckedIOException e) {
         // IPv6 is disabled.
       }
     }

@@ -18,8 +18,8 @@ public enum FindingCode {
   NODE_IDENTITY_LOST(0),
 
   // Network
-  PORT_BLOCKED(0),
-  NETWORK_PARTITION(0),
+  PORT_BLOCKED(10),
+  NETWORK_PARTITION(15),
 
   // Machines
   DISK_FULL(0),

@@ -25,6 +25,7 @@ final class HealthDrill implements Drill {
               List.of(new DeadNodeFault()),
 
               // Network
+              NetworkFaults.ALL,
 
               // Machines
               MachineFaults.ALL

@@ -2,7 +2,9 @@ package org.personalcontainers.manager.health;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
@@ -13,6 +15,7 @@ import org.personalcontainers.core.spec.NodeName;
 final class FindingCollector {
   private final Instant now;
   private final List<Finding> findings = new ArrayList<>();
+  private final Set<NodeName> explained = new HashSet<>();
 
   FindingCollector(Instant now) {
     this.now = now;
@@ -41,14 +44,20 @@ final class FindingCollector {
    * Returns whether a finding already explains why the node's tasks, bricks or manager are down.
    */
   boolean explainsOutageOf(NodeName node) {
-    return has(
-        EventSubject.node(node),
-        FindingCode.NODE_UNREACHABLE,
-        FindingCode.NODE_IDENTITY_LOST,
-        FindingCode.PORT_BLOCKED,
-        FindingCode.NETWORK_PARTITION,
-        FindingCode.DISK_FULL,
-        FindingCode.DISK_READ_ONLY);
+    return explained.contains(node)
+        || has(
+            EventSubject.node(node),
+            FindingCode.NODE_UNREACHABLE,
+            FindingCode.NODE_IDENTITY_LOST,
+            FindingCode.PORT_BLOCKED,
+            FindingCode.NETWORK_PARTITION,
+            FindingCode.DISK_FULL,
+            FindingCode.DISK_READ_ONLY);
+  }
+
+  /** Records that a finding about another subject also explains an outage of this node. */
+  void markOutageExplained(NodeName node) {
+    explained.add(node);
   }
 
   List<Finding> all() {

@@ -14,6 +14,7 @@ final class HealthChecks {
           // Quorum and identity
 
           // Network
+          new NetworkHealthCheck(),
 
           // Nodes
           new NodeHealthCheck(),

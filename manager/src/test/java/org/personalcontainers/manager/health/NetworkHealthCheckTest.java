@@ -1,0 +1,142 @@
+package org.personalcontainers.manager.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.personalcontainers.core.health.ClusterPort.AGENT;
+import static org.personalcontainers.core.health.ClusterPort.VXLAN;
+import static org.personalcontainers.manager.health.HealthInputs.PI1;
+import static org.personalcontainers.manager.health.HealthInputs.PI2;
+import static org.personalcontainers.manager.health.HealthInputs.PI3;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.health.ClusterPort;
+import org.personalcontainers.core.health.NetworkHealth;
+import org.personalcontainers.core.health.NetworkHealth.Peer;
+import org.personalcontainers.core.health.NetworkHealth.Reachability;
+import org.personalcontainers.core.spec.NodeName;
+
+class NetworkHealthCheckTest {
+  private final HealthInputs inputs =
+      HealthInputs.healthy()
+          .network(PI1, peers(reaches(PI2), reaches(PI3)))
+          .network(PI2, peers(reaches(PI1), reaches(PI3)))
+          .network(PI3, peers(reaches(PI1), reaches(PI2)));
+
+  @Test
+  void namesAllBlockedPortsOfANodeInOneFinding() {
+    inputs.network(PI1, peers(reaches(PI2, VXLAN, ClusterPort.tcp(24050))));
+    inputs.network(PI3, peers(reaches(PI2, VXLAN)));
+
+    assertFinding(
+        "PORT_BLOCKED node/pi2",
+        "TCP port 24050 (GlusterFS brick) is blocked on pi2: pi1 cannot reach it. UDP port 4789"
+            + " (overlay network traffic) is blocked on pi2: pi1 and pi3 cannot reach it.");
+    assertEquals(
+        "Allow TCP ports 24009-24135, UDP port 4789 between all nodes. Check any router or cloud"
+            + " firewall, and run on pi2: sudo nft list ruleset",
+        inputs.findings().getFirst().remedy());
+  }
+
+  @Test
+  void attributesAnOutgoingBlockToTheSender() {
+    inputs.network(PI2, peers(reaches(PI1, VXLAN), reaches(PI3, VXLAN)));
+
+    assertFinding(
+        "PORT_BLOCKED node/pi2",
+        "UDP port 4789 (overlay network traffic) is blocked from pi2 to pi1 and pi3.");
+  }
+
+  @Test
+  void reportsAPortThatIsBlockedEverywhereOnce() {
+    inputs.network(PI1, peers(reaches(PI2, VXLAN), reaches(PI3, VXLAN)));
+    inputs.network(PI2, peers(reaches(PI1, VXLAN), reaches(PI3, VXLAN)));
+    inputs.network(PI3, peers(reaches(PI1, VXLAN), reaches(PI2, VXLAN)));
+
+    assertFinding(
+        "PORT_BLOCKED cluster",
+        "UDP port 4789 (overlay network traffic) is blocked on pi1, pi2 and pi3.");
+  }
+
+  @Test
+  void reportsABlockedAgentPortInsteadOfAnUnreachableNode() {
+    inputs.unreachable(PI2).network(PI3, peers(reaches(PI2, AGENT)));
+
+    assertEquals(List.of("PORT_BLOCKED node/pi2"), inputs.summary());
+  }
+
+  @Test
+  void ignoresUdpProbesOfANodeThatCannotAnswerThem() {
+    inputs.network(PI1, peers(reaches(PI2, VXLAN)));
+    inputs.network(PI2, new NetworkHealth(false, List.of()));
+
+    assertEquals(List.of(), inputs.summary());
+  }
+
+  @Test
+  void ignoresANodeThatTheManagedFirewallDoesNotAllowYet() {
+    inputs.network(PI1, peers(reaches(PI2, VXLAN)));
+    inputs.status(
+        PI2,
+        status ->
+            status.withHost(
+                status
+                    .host()
+                    .map(host -> host.toBuilder().firewall(Optional.of(new TreeSet<>())).build())));
+
+    assertEquals(List.of(), inputs.summary());
+  }
+
+  @Test
+  void leavesADeadNodeToTheNodeCheck() {
+    inputs.unreachable(PI2);
+    inputs.network(PI1, peers(fails(PI2, Reachability.UNREACHABLE), reaches(PI3)));
+    inputs.network(PI3, peers(fails(PI2, Reachability.UNREACHABLE), reaches(PI1)));
+
+    assertEquals(List.of("NODE_UNREACHABLE node/pi2"), inputs.summary());
+  }
+
+  @Test
+  void namesBothNodesAndTheDirectionOfAOneWayLoss() {
+    inputs.network(PI2, peers(fails(PI3, Reachability.INBOUND_ONLY)));
+    inputs.network(PI3, peers(fails(PI2, Reachability.UNREACHABLE)));
+
+    assertFinding(
+        "NETWORK_PARTITION node/pi3",
+        "Connections between pi3 and pi2 fail on all ports, although the nodes are running."
+            + " Packets from pi2 to pi3 are lost; the other direction works.");
+  }
+
+  @Test
+  void reportsAPartitionIfOnlyAThirdNodeReachesTheNode() {
+    inputs.unreachable(PI2).network(PI1, peers(fails(PI2, Reachability.UNREACHABLE)));
+
+    assertEquals(List.of("NETWORK_PARTITION node/pi2"), inputs.summary());
+  }
+
+  @Test
+  void attributesSeveralBrokenLinksToTheirCommonNode() {
+    inputs.network(PI2, peers(fails(PI1, Reachability.INBOUND_ONLY)));
+    inputs.network(PI3, peers(fails(PI1, Reachability.INBOUND_ONLY)));
+
+    assertEquals(List.of("NETWORK_PARTITION node/pi1"), inputs.summary());
+  }
+
+  private void assertFinding(String summary, String message) {
+    assertEquals(List.of(summary), inputs.summary());
+    assertEquals(message, inputs.findings().getFirst().message());
+  }
+
+  private static NetworkHealth peers(Peer... peers) {
+    return new NetworkHealth(true, List.of(peers));
+  }
+
+  private static Peer reaches(NodeName node, ClusterPort... blocked) {
+    return new Peer(node, Reachability.REACHABLE, List.of(blocked));
+  }
+
+  private static Peer fails(NodeName node, Reachability reachability) {
+    return new Peer(node, reachability, List.of());
+  }
+}
