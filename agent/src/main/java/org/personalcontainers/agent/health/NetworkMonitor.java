@@ -116,15 +116,17 @@ public final class NetworkMonitor implements Supplier<Fact<NetworkHealth>> {
 
   Map<NodeName, PortProber.Result> probe(Collection<NodeName> peers) {
     SortedMap<NodeName, InetAddress> addresses = new TreeMap<>(nodes);
+    InetAddress own = addresses.get(self);
     addresses.keySet().retainAll(peers);
-    if (addresses.isEmpty()) {
+    if (own == null || addresses.isEmpty()) {
       return Map.of();
     }
     boolean manager = listening().stream().anyMatch(ClusterPort::isForManagersOnly);
     Map<NodeName, PortProber.Result> results = new TreeMap<>();
     PortProber.inParallel(
             addresses.entrySet(),
-            peer -> PortProber.probe(peer.getValue(), history(peer.getKey()).listening(), manager))
+            peer ->
+                PortProber.probe(own, peer.getValue(), history(peer.getKey()).listening(), manager))
         .forEach((peer, result) -> results.put(peer.getKey(), result));
     return results;
   }
@@ -169,7 +171,8 @@ public final class NetworkMonitor implements Supplier<Fact<NetworkHealth>> {
         responder = Optional.of(new UdpProbeResponder(socket, this::received, this::listening));
       }
       if (!answersUdpProbes
-          || PortProber.udp(new InetSocketAddress(address.get(), ClusterPort.VXLAN.number()))
+          || PortProber.udp(
+                  address.get(), new InetSocketAddress(address.get(), ClusterPort.VXLAN.number()))
               .isEmpty()) {
         load(responder.get().rules());
         answersUdpProbes = true;

@@ -73,9 +73,11 @@ final class PortProber {
    *
    * @param assumed the TCP ports to probe if the node does not report its own
    */
-  static Result probe(InetAddress node, List<ClusterPort> assumed, boolean fromManager) {
+  static Result probe(
+      InetAddress self, InetAddress node, List<ClusterPort> assumed, boolean fromManager) {
     Map<ClusterPort, Optional<List<ClusterPort>>> udp =
-        inParallel(ClusterPort.ALL_UDP, port -> udp(new InetSocketAddress(node, port.number())));
+        inParallel(
+            ClusterPort.ALL_UDP, port -> udp(self, new InetSocketAddress(node, port.number())));
     List<ClusterPort> tcp =
         firstReply(udp).orElse(assumed).stream()
             .filter(port -> fromManager || !port.isForManagersOnly())
@@ -105,12 +107,15 @@ final class PortProber {
     }
   }
 
-  /** Returns the TCP ports in the reply of the {@link UdpProbeResponder}, if it replies. */
-  static Optional<List<ClusterPort>> udp(InetSocketAddress address) {
+  /**
+   * Returns the TCP ports in the reply of the {@link UdpProbeResponder}, if it replies. It accepts
+   * only the addresses in cluster.yml, so the source address is set explicitly.
+   */
+  static Optional<List<ClusterPort>> udp(InetAddress self, InetSocketAddress address) {
     ByteBuffer probe = ByteBuffer.allocate(UdpProbeResponder.PROBE_BYTES);
     probe.putLong(UdpProbeResponder.MARKER).putShort((short) address.getPort());
     DatagramPacket reply = new DatagramPacket(new byte[probe.capacity()], probe.capacity());
-    try (DatagramSocket socket = new DatagramSocket()) {
+    try (DatagramSocket socket = new DatagramSocket(0, self)) {
       socket.connect(address);
       socket.setSoTimeout(UDP_TIMEOUT_MILLIS);
       for (int attempt = 0; attempt < UDP_ATTEMPTS; attempt++) {

@@ -37,14 +37,14 @@ class PortProberTest {
   @Test
   void udpReplyListsTheListeningPorts() throws IOException {
     try (UdpProbeResponder responder = responder(true)) {
-      assertEquals(Optional.of(LISTENING), PortProber.udp(responder.address()));
+      assertEquals(Optional.of(LISTENING), PortProber.udp(LOOPBACK, responder.address()));
     }
   }
 
   @Test
   void responderIgnoresUnknownSenders() throws IOException {
     try (UdpProbeResponder responder = responder(false)) {
-      assertEquals(Optional.empty(), PortProber.udp(responder.address()));
+      assertEquals(Optional.empty(), PortProber.udp(LOOPBACK, responder.address()));
     }
   }
 
