@@ -1,5 +1,7 @@
 package org.personalcontainers.agent;
 
+import org.personalcontainers.transport.http.BoundedHttpClient;
+import org.personalcontainers.agent.health.ManagerHealthProbe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -361,7 +363,7 @@ final class Agent implements AutoCloseable {
 
     Supplier<Fact<StorageHealth>> storage = () -> Fact.unknown("not measured");
 
-    return new HealthEndpoint(BuildVersion.NUMBER, machine, network, storage);
+    return new HealthEndpoint(BuildVersion.NUMBER, machine, network, storage, new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket())));
   }
 
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {

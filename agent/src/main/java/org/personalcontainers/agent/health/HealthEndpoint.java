@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.health;
 
+import org.personalcontainers.core.health.ManagerHealth;
+import java.util.Optional;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.personalcontainers.core.health.MachineHealth;
@@ -19,7 +21,7 @@ public record HealthEndpoint(
     String version,
     Supplier<Fact<MachineHealth>> machine,
     Supplier<Fact<NetworkHealth>> network,
-    Supplier<Fact<StorageHealth>> storage)
+    Supplier<Fact<StorageHealth>> storage, Supplier<Optional<ManagerHealth>> manager)
     implements RequestHandler {
   private static final JsonCodec<NodeHealth> CODEC = JsonCodec.of(NodeHealth.class);
 
@@ -27,6 +29,6 @@ public record HealthEndpoint(
   public ServerResponse handle(ServerRequest request) {
     return ServerResponse.json(
         CODEC.write(
-            new NodeHealth(Instant.now(), version, machine.get(), network.get(), storage.get())));
+            new NodeHealth(Instant.now(), version, machine.get(), network.get(), storage.get(), manager.get())));
   }
 }

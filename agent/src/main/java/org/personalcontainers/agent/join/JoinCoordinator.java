@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.join;
 
+import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -122,7 +123,7 @@ public final class JoinCoordinator implements AutoCloseable {
   }
 
   private JoinClient createClient(JoinFile file) {
-    JoinAttempt attempt = new JoinAttempt(file, ownKey, membership, status, random);
+    JoinAttempt attempt = new JoinAttempt(file, ownKey, membership, status, random, () -> Files.exists(config.manager()));
     return new JoinClient(
         connector, attempt, this::joiningNode, () -> new JoinBackoff(random), config.log());
   }
@@ -175,9 +176,10 @@ public final class JoinCoordinator implements AutoCloseable {
     return new JoinEndpoints(new JoinServer(ownKey, this::admissionPolicy, random));
   }
 
-  private AdmissionPolicy admissionPolicy() {
+  /** Only a local manager can decide on a request from this node itself. */
+private AdmissionPolicy admissionPolicy(NodePublicKey client) {
     boolean member = membership.state() instanceof MembershipState.Member;
-    return member || joinFile.isEmpty()
+    return member || joinFile.isEmpty() || client.equals(ownKey)
         ? new ForwardingAdmission(() -> BoundedHttpClient.unix(config.manager()))
         : new PreBootstrapAdmission(joinFile.get(), pendingNodes, POLL_TIMEOUT);
   }

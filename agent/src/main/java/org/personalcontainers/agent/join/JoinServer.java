@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.join;
 
+import java.util.function.Function;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -29,15 +30,15 @@ public final class JoinServer {
 
   private final byte[] secret = new byte[32];
   private final NodePublicKey ownKey;
-  private final Supplier<AdmissionPolicy> policy;
+  private final Function<NodePublicKey, AdmissionPolicy> policy;
   private final RandomGenerator random;
 
   /**
    * Creates a server.
    *
-   * @param policy called for each request, because this node can become a member at any time
+   * @param policy called with the client's key for each request, because this node can become a member at any time
    */
-  JoinServer(NodePublicKey ownKey, Supplier<AdmissionPolicy> policy, RandomGenerator random) {
+  JoinServer(NodePublicKey ownKey, Function<NodePublicKey, AdmissionPolicy> policy, RandomGenerator random) {
     this.ownKey = ownKey;
     this.policy = policy;
     this.random = random;
@@ -54,7 +55,7 @@ public final class JoinServer {
       throws InterruptedException {
     JoinTranscript transcript = transcript(hello, clientKey, exporter);
     JoinProof decoy = new JoinProof(Nonce.generate(random).value());
-    Optional<JoinProof> proof = policy.get().prove(hello, transcript);
+    Optional<JoinProof> proof = policy.apply(clientKey).prove(hello, transcript);
     if (proof.isEmpty()) {
       onUnknownKey.run();
     }
@@ -63,7 +64,7 @@ public final class JoinServer {
 
   JoinDecision poll(JoinPoll poll, NodePublicKey clientKey, TlsChannelBinding exporter)
       throws InterruptedException {
-    return policy.get().decide(poll, transcript(poll.hello(), clientKey, exporter));
+    return policy.apply(clientKey).decide(poll, transcript(poll.hello(), clientKey, exporter));
   }
 
   private JoinTranscript transcript(

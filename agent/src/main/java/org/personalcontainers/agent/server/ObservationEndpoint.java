@@ -65,11 +65,15 @@ public final class ObservationEndpoint implements RequestHandler {
     boolean superseded = check.filter(FenceStore.Superseded.class::isInstance).isPresent();
     Duration wait = superseded ? Duration.ZERO : query.waitTimeout();
     return wait.isZero()
-        ? respond(previousFence, poller.fresh(query.maxAge(), TIMEOUT))
+        ? respond(previousFence, observe(query))
         : awaitChange(previousFence, query);
   }
 
-  private ServerResponse awaitChange(Optional<Fence> previousFence, ObserveRequest query)
+  private Optional<StatusSnapshot> observe(ObserveRequest query) throws InterruptedException {
+ return query.latestAfter().isZero() ? poller.fresh(query.maxAge(), TIMEOUT) : poller.fresh(query.maxAge(), query.latestAfter()).or(poller::latest);
+}
+
+private ServerResponse awaitChange(Optional<Fence> previousFence, ObserveRequest query)
       throws InterruptedException {
     Optional<StatusSnapshot> snapshot =
         poller.awaitChange(query.hash(), query.waitTimeout(), TIMEOUT);

@@ -121,7 +121,7 @@ final class FakeJoinNetwork implements AutoCloseable {
           MembershipStore.load(directory.resolve(name + ".json"), System::nanoTime, admitted -> {});
       Random nodeRandom = new Random(name.hashCode());
       this.policy = new PreBootstrapAdmission(joinFile, pendingNodes, POLL_TIMEOUT);
-      this.server = new JoinServer(key, () -> policy, nodeRandom);
+      this.server = new JoinServer(key, _ -> policy, nodeRandom);
       this.client =
           new JoinClient(
               new Connector(this),
@@ -136,7 +136,7 @@ final class FakeJoinNetwork implements AutoCloseable {
     }
 
     JoinAttempt newAttempt(JoinStatusProvider status, Random nodeRandom) {
-      return new JoinAttempt(joinFile, key, membership, status, nodeRandom);
+      return new JoinAttempt(joinFile, key, membership, status, nodeRandom, () -> false);
     }
 
     /** Makes the node behave like a cluster member whose manager always returns this decision. */

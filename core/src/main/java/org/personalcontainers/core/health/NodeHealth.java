@@ -1,5 +1,6 @@
 package org.personalcontainers.core.health;
 
+import java.util.Optional;
 import java.time.Instant;
 import org.personalcontainers.core.status.Fact;
 
@@ -8,10 +9,16 @@ import org.personalcontainers.core.status.Fact;
  *
  * @param time the node's clock when it responded
  * @param version the agent's version
+ * @param manager empty if the node runs no manager, or if it did not respond in time
  */
 public record NodeHealth(
     Instant time,
     String version,
     Fact<MachineHealth> machine,
     Fact<NetworkHealth> network,
-    Fact<StorageHealth> storage) {}
+    Fact<StorageHealth> storage, Optional<ManagerHealth> manager) {
+/** Creates the report of a node without a manager. */
+public NodeHealth(Instant time, String version, Fact<MachineHealth> machine, Fact<NetworkHealth> network, Fact<StorageHealth> storage) {
+ this(time, version, machine, network, storage, Optional.empty());
+}
+}

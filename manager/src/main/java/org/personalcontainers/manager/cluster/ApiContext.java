@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.cluster;
 
+import org.personalcontainers.core.node.Observation;
+import java.util.SortedMap;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
@@ -91,28 +93,32 @@ public record ApiContext(
         .orElseGet(() -> state.planningInput(Collections.emptySortedMap()));
   }
 
-  /**
-   * Returns this manager's last pass, or else the observations cached from a leader. A stalled
-   * leader also uses the cached ones, because otherwise each of its attempts would appear as a
-   * status change.
-   */
-  public ClusterSnapshot snapshot() {
-    ClusterState state = state();
-    if (state.supersededBy().isPresent()) {
-      throw staleState(state);
-    }
-    return cluster
-        .lastPass()
-        .filter(_ -> cluster.stallReason().isEmpty())
-        .map(ClusterSnapshot::of)
-        .or(
-            () ->
-                cluster
-                    .peers()
-                    .cachedObservations()
-                    .map(cached -> ClusterSnapshot.of(state, cached)))
-        .orElseThrow(this::passUnavailable);
+/**
+ * Returns this manager's last pass. Without one, returns the recent observations of a working
+ * leader, or else observes the nodes, which takes a few seconds.
+ */
+public ClusterSnapshot snapshot() {
+  ClusterState state = state();
+  if (state.supersededBy().isPresent()) {
+    throw staleState(state);
   }
+  boolean stalled = cluster.stallReason().isPresent();
+  Optional<ReconcilePass> pass = cluster.lastPass().filter(_ -> !stalled);
+  if (pass.isPresent()) {
+    return ClusterSnapshot.of(pass.get());
+  }
+  RaftRole role = cluster.raftRole();
+  Optional<CachedObservations> cached = cluster.peers().cachedObservations();
+  boolean observe = switch (role) {
+    case RaftRole.NoLeader _ -> cluster.missingKey().isEmpty();
+    case RaftRole.Follower _ -> cached.filter(CachedObservations::isRecent).isEmpty();
+    case RaftRole.Leader _ -> stalled || cached.filter(last -> !last.isRecent()).isPresent();
+  };
+  return (observe ? cluster.observeReadOnly() : Optional.<SortedMap<NodeName, Observation>>empty())
+      .map(observed -> ClusterSnapshot.of(state, observed, Optional.empty()))
+      .or(() -> cached.map(last -> ClusterSnapshot.of(state, last)))
+      .orElseThrow(this::passUnavailable);
+}
 
   private ApiException passUnavailable() {
     return switch (cluster.raftRole()) {

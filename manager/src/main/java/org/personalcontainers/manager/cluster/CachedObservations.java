@@ -15,7 +15,14 @@ import org.personalcontainers.core.spec.SortedCopies;
  */
 public record CachedObservations(
     NodeName source, SortedMap<NodeName, Observation> nodes, Duration age) {
-  public CachedObservations {
+  /** An idle leader broadcasts every 30 seconds. */
+private static final Duration MAX_RECENT_AGE = Duration.ofSeconds(45);
+
+public CachedObservations {
     nodes = SortedCopies.copy(nodes);
   }
+
+boolean isRecent() {
+  return age.compareTo(MAX_RECENT_AGE) < 0;
+}
 }

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.cluster;
 
+import org.personalcontainers.core.node.Observation;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +35,7 @@ public interface ClusterAccess {
 
   /**
    * Returns the cluster state. Empty if this manager is not a member, or has just started and not
-   * yet reached a leader. Does not block.
+   * yet reached a leader. A few seconds later, it is the last state on disk. Does not block.
    */
   Optional<ClusterState> state();
 
@@ -43,7 +44,15 @@ public interface ClusterAccess {
    */
   Optional<ReconcilePass> lastPass();
 
-  /** Returns this manager's Raft role. Does not block. */
+  /**
+ * Observes the nodes without a fence, for display while there is no reconcile pass. Blocks for a
+ * few seconds. Empty if this manager cannot contact agents.
+ */
+default Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
+  return Optional.empty();
+}
+
+/** Returns this manager's Raft role. Does not block. */
   RaftRole raftRole();
 
   /** Returns the reason if this manager is the leader but cannot reconcile. Does not block. */

@@ -15,21 +15,25 @@ import org.personalcontainers.manager.reconciler.ReconcilePass;
 /**
  * The view of the cluster that the API displays.
  *
- * @param cached present if the observations came from another manager; the plan is then for display
- *     only
+ * @param cached present if the observations came from another manager
+ * @param reconciled whether this is a pass of the reconciler; otherwise the plan is for display only
  */
-public record ClusterSnapshot(PlanningInput input, Plan plan, Optional<CachedObservations> cached) {
+public record ClusterSnapshot(PlanningInput input, Plan plan, Optional<CachedObservations> cached, boolean reconciled) {
   public static ClusterSnapshot of(ReconcilePass pass) {
-    return new ClusterSnapshot(pass.input(), pass.plan(), Optional.empty());
+    return new ClusterSnapshot(pass.input(), pass.plan(), Optional.empty(), true);
   }
 
   public static ClusterSnapshot of(ClusterState state, CachedObservations cached) {
-    SortedMap<NodeName, Observation> nodes = new TreeMap<>();
+ return of(state, cached.nodes(), Optional.of(cached));
+}
+
+static ClusterSnapshot of(ClusterState state, SortedMap<NodeName, Observation> observed, Optional<CachedObservations> cached) {
+SortedMap<NodeName, Observation> nodes = new TreeMap<>();
     for (NodeName node : state.spec().nodes().keySet()) {
-      nodes.put(node, Optional.ofNullable(cached.nodes().get(node)).orElse(notObserved()));
+      nodes.put(node, Optional.ofNullable(observed.get(node)).orElse(notObserved()));
     }
     PlanningInput input = state.planningInput(nodes);
-    return new ClusterSnapshot(input, new Planner().plan(input), Optional.of(cached));
+    return new ClusterSnapshot(input, new Planner().plan(input), cached, false);
   }
 
   private static Observation notObserved() {

@@ -1,5 +1,8 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.core.process.BuildVersion;
+import org.personalcontainers.core.health.ManagerHealth;
+import org.personalcontainers.core.node.Observation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -107,6 +110,11 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
   }
 
   @Override
+public Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
+  return runtime.flatMap(ClusterRuntime::observeReadOnly);
+}
+
+@Override
   public RaftRole raftRole() {
     return runtime
         .map(running -> running.cluster().raftRole())
@@ -211,7 +219,16 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
     runtime.ifPresent(ClusterRuntime::wake);
   }
 
-  /** Executes a command from the leader and returns this manager's status. Idempotent. */
+  ManagerHealth managerHealth() {
+  Optional<NodeName> leader = switch (raftRole()) {
+    case RaftRole.Leader _ -> Optional.of(identity.node());
+    case RaftRole.Follower(MemberId member, _) -> Optional.of(member.node());
+    case RaftRole.NoLeader _ -> Optional.empty();
+  };
+  return new ManagerHealth(BuildVersion.NUMBER, leader, stores.hasDamagedLog());
+}
+
+/** Executes a command from the leader and returns this manager's status. Idempotent. */
   synchronized ManagerStatus execute(MemberCommand command) throws IOException {
     switch (command.action()) {
       case MemberCommand.Identify identify -> {}

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.manager.agents.ReadOnlyObserver;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -45,6 +47,7 @@ final class ClusterRuntime implements AutoCloseable {
   private final RaftClusterAccess cluster;
   private final RaftMembershipController membership;
   private final PeerService peers;
+private final ReadOnlyObserver observer;
   private final RegistryLoops registries;
   private final EventWriter eventWriter;
   private final CertificateController certificates;
@@ -78,6 +81,7 @@ final class ClusterRuntime implements AutoCloseable {
       Observers observers,
       Remotes remotes) {
     this.opened = opened;
+this.observer = new ReadOnlyObserver(connector, System::nanoTime);
     DocumentStore store =
         new VersionedStore(
             opened.store(),
@@ -187,7 +191,11 @@ final class ClusterRuntime implements AutoCloseable {
     return membership.unreachable();
   }
 
-  ClusterAccess cluster() {
+  Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
+  return cluster.state().map(state -> observer.observe(state.spec().nodes().values()));
+}
+
+ClusterAccess cluster() {
     return cluster;
   }
 

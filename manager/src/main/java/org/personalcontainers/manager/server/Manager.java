@@ -149,7 +149,7 @@ public final class Manager implements AutoCloseable {
             new SocketRouter(
                 new BootstrapEndpoints(bootstrapper, PlanView::preview, eventLog).router(),
                 new JoinRequestEndpoints(admission),
-                new MemberCommandEndpoint(self.node(), lifecycle::execute),
+                new MemberCommandEndpoint(self.node(), lifecycle::execute), lifecycle::managerHealth,
                 routes,
                 new UnixGroups(paths.groupFile())));
     BoundedHttpServer tlsServer = openPort(paths, self, api, routes);

@@ -74,7 +74,11 @@ final class RaftStoreFactory {
     return keyring;
   }
 
-  int port() {
+  boolean hasDamagedLog() {
+  return AtomixStore.hasDamagedLog(paths.raftDirectory());
+}
+
+int port() {
     return paths.ports().raft();
   }
 
@@ -84,7 +88,8 @@ final class RaftStoreFactory {
     }
     RaftGroupFile groupFile = GROUP_FILE_CODEC.read(Files.readAllBytes(groupFilePath()));
     AtomixStore store = AtomixStore.open(settings(groupFile), openTransport(), fatalHandler);
-    store.onDiskRollback(onDiskRollback);
+// To the other managers, a damaged log looks like a disk rollback.
+if (!hasDamagedLog()) { store.onDiskRollback(onDiskRollback); }
     return Optional.of(open(store, groupFile.group()));
   }
 

@@ -1,5 +1,8 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.health.ManagerHealth;
+import java.util.function.Supplier;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.ErrorCode;
@@ -29,12 +32,13 @@ final class SocketRouter implements RequestHandler {
   SocketRouter(
       ApiRouter bootstrap,
       JoinRequestEndpoints joinEndpoints,
-      RequestHandler membership,
+      RequestHandler membership, Supplier<ManagerHealth> health,
       RequestHandler api,
       UnixGroups groups) {
     this.bootstrap = bootstrap;
     this.agentRoutes = joinEndpoints.agentHandlers();
     agentRoutes.put("POST /v1/membership", membership);
+agentRoutes.put("GET " + ManagerHealth.PATH, _ -> ServerResponse.json(JsonCodec.of(ManagerHealth.class).write(health.get())));
     this.api = api;
     this.groups = groups;
   }

@@ -45,9 +45,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             snapshot.input().spec().cluster(),
             snapshot.input().ledger().revision(),
             HealthReport.of(Instant.EPOCH, List.of()),
-            snapshot.cached().isPresent()
-                ? stateWithoutOwnPass(leader)
-                : state(stuck, nodes, next, waiting),
+            snapshot.reconciled() ? state(stuck, nodes, next, waiting) : stateWithoutOwnPass(leader),
             leader,
             new ManagerView(cluster, self).all(),
             snapshot

@@ -1,5 +1,8 @@
 package org.personalcontainers.manager.agents;
 
+import java.time.Duration;
+import org.personalcontainers.core.node.Observation;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +71,7 @@ final class AgentConnectorTest {
           AgentProtocol.write(
               new ObserveResponse("a", Optional.of(OWN_FENCE), FreshNodes.observation(PI1))));
   private BoundedHttpServer server;
+private volatile boolean fenced;
 
   private static ClusterTls member(ClusterCa ca, CertificateRole role, String name) {
     TlsIdentity unenrolled = TlsIdentity.selfSigned(name);
@@ -88,7 +93,8 @@ final class AgentConnectorTest {
   }
 
   private ServerResponse handle(ServerRequest request) throws InterruptedException {
-    if (request.query().containsKey("wait")) {
+    if (request.query().containsKey("term")) { fenced = true; }
+if (request.query().containsKey("wait")) {
       watched.countDown();
       new CountDownLatch(1).await();
     }
@@ -121,6 +127,21 @@ final class AgentConnectorTest {
   }
 
   @Test
+void observesReadOnlyWithoutFence() {
+  AtomicLong clock = new AtomicLong();
+  ReadOnlyObserver observer = new ReadOnlyObserver(this::connect, clock::get);
+  var nodes = FreshNodes.spec(2).nodes().values();
+
+  observer.observe(nodes);
+  clock.set(Duration.ofSeconds(12).toNanos());
+  var observed = observer.observe(nodes);
+
+  assertEquals(FreshNodes.observation(PI1), observed.get(PI1));
+  assertEquals(Duration.ofSeconds(12), assertInstanceOf(Observation.Unreachable.class, observed.get(new NodeName("pi2"))).unreachableFor());
+  assertFalse(fenced);
+}
+
+@Test
   void rejectsOversizedResponse() throws InterruptedException {
     observation = ServerResponse.json(new byte[AgentConnector.MAX_RESPONSE_BYTES + 1]);
     String result = observe().toString();

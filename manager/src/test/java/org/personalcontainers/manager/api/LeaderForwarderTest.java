@@ -1,7 +1,10 @@
 package org.personalcontainers.manager.api;
 
+import java.util.concurrent.CountDownLatch;
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,6 +59,28 @@ class LeaderForwarderTest {
   }
 
   @Test
+void usesHttpsIfGroupLosesRequests() throws Exception {
+  try (BoundedHttpServer leader = leader()) {
+    LeaderForwarder follower = follower(leader.address().getPort());
+    fixture.cluster().connect(new UnresponsiveLeader(ApiFixture.PI1));
+
+    assertEquals(200, follower.handle(get("/v1/status")).status());
+    assertEquals(200, assertTimeoutPreemptively(Duration.ofSeconds(20), () -> follower.handle(put())).status());
+    assertEquals(List.of("manager pi1 GET /v1/status for anna", "manager pi1 PUT /v1/spec for anna"), received);
+  }
+}
+
+@Test
+void servesStatusItselfIfLeaderNeverResponds() throws Exception {
+  try (BoundedHttpServer leader = BoundedHttpServer.tls(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> ClusterTls.of(manager), ServerLimits.forDaemon(), _ -> { new CountDownLatch(1).await(); return ServerResponse.noContent(); })) {
+    LeaderForwarder follower = follower(leader.address().getPort());
+    fixture.cluster().allowReadOnlyObservations();
+
+    assertEquals(200, assertTimeoutPreemptively(Duration.ofSeconds(20), () -> follower.handle(get("/v1/status"))).status());
+  }
+}
+
+@Test
   void stopsWaitingWhenLeaderChanges() throws Exception {
     assertEquals(200, sendWhileLeaderIsPartitioned(get("/v1/status")).status());
   }

@@ -60,6 +60,7 @@ public final class FakeClusterAccess implements ClusterAccess {
   private boolean executesSteps = true;
   private Optional<ClusterState> frozenState = Optional.empty();
   private boolean member;
+private boolean observesReadOnly;
   private long index = 10;
   private int waits;
   private Optional<SortedSet<NodeName>> raftMembers = Optional.empty();
@@ -191,7 +192,17 @@ public final class FakeClusterAccess implements ClusterAccess {
         : Optional.empty();
   }
 
-  private ReconcilePass pass(ClusterState now) {
+  /** By default, only the leader can observe the nodes. */
+public synchronized void allowReadOnlyObservations() {
+  observesReadOnly = true;
+}
+
+@Override
+public synchronized Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
+  return observesReadOnly ? Optional.of(SortedCopies.copy(observations)) : Optional.empty();
+}
+
+private ReconcilePass pass(ClusterState now) {
     PlanningInput input = now.planningInput(observations);
     return new ReconcilePass(3, now, input, ValidatingPlanner.planAndValidate(input), index);
   }

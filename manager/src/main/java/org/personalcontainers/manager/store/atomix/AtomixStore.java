@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.store.atomix;
 
+import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,12 @@ public final class AtomixStore implements DocumentStore {
     return MemberMetadata.existsIn(directory);
   }
 
-  /**
+  /** Returns whether a damaged log file was found at a start and has not been deleted since. */
+public static boolean hasDamagedLog(Path directory) {
+  return Files.exists(LogDamageCheck.quarantine(directory));
+}
+
+/**
    * Creates a Raft group with this member as its only voter.
    *
    * @param group a name that no other group has ever had, even one with the same members
@@ -140,7 +146,7 @@ public final class AtomixStore implements DocumentStore {
 
   @Override
   public SortedMap<DocumentName, StoredDocument> all() {
-    return node.state().documents().all();
+    return node.documents();
   }
 
   @Override

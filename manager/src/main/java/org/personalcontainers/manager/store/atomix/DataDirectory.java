@@ -44,7 +44,10 @@ record DataDirectory(
       RaftSettings settings, FileChannel lock, MemberMetadata metadata) throws IOException {
     Path directory = settings.directory();
     DurableSnapshotStore snapshots = DurableSnapshotStore.open(directory.resolve("snapshots"));
-    LogDirectory log = LogDirectory.open(directory.resolve("log"));
+    DocumentExporter exporter = new DocumentExporter(directory.resolve("export"));
+Path logPath = AtomicFiles.createDirectory(directory.resolve("log"));
+new LogDamageCheck(directory, new LogDirectory(logPath)).run(snapshots.getCurrentSnapshotIndex(), exporter.exportedIndex());
+LogDirectory log = LogDirectory.open(logPath);
     RaftStorage storage = log.storage(settings.limits(), snapshots);
     MembershipFiles membershipFiles = new MembershipFiles(directory);
     membershipFiles.repair(storage, log.isUsed() || snapshots.newest().isPresent());
@@ -58,8 +61,7 @@ record DataDirectory(
         VoteRecord.open(directory.resolve("votes")),
         RollbackRecovery.open(directory),
         snapshots,
-        storage,
-        new DocumentExporter(directory.resolve("export")));
+        storage, exporter);
   }
 
   @Override

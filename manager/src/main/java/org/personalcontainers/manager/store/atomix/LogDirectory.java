@@ -20,7 +20,7 @@ import java.util.zip.CRC32;
 /** The directory of the Raft log, with the repairs that it needs before Atomix opens it. */
 record LogDirectory(Path directory) {
   private static final String PREFIX = "log";
-  private static final int SEGMENT_HEADER_BYTES = 64;
+  static final int SEGMENT_HEADER_BYTES = 64;
 
   static LogDirectory open(Path directory) throws IOException {
     LogDirectory log = new LogDirectory(AtomicFiles.createDirectory(directory));
@@ -90,7 +90,7 @@ record LogDirectory(Path directory) {
   }
 
   /** The header contains a version, the segment number, and the first index. */
-  private static long firstIndex(Path segment) throws IOException {
+  static long firstIndex(Path segment) throws IOException {
     try (DataInputStream in = new DataInputStream(Files.newInputStream(segment))) {
       in.skipNBytes(Integer.BYTES + Long.BYTES);
       return in.readLong();
@@ -126,11 +126,13 @@ record LogDirectory(Path directory) {
     AtomicFiles.sync(directory);
   }
 
-  private List<Path> segments() throws IOException {
+  /** Returns the segment files, oldest first. */
+List<Path> segments() throws IOException {
     List<Path> segments = new ArrayList<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "-*.log")) {
       files.forEach(segments::add);
     }
+segments.sort(Comparator.comparingLong(LogDirectory::number));
     return segments;
   }
 

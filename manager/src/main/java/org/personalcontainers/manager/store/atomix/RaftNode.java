@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.store.atomix;
 
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.StoredDocument;
 import io.atomix.raft.RaftServer;
 import io.atomix.raft.RaftServer.Role;
 import io.atomix.raft.cluster.RaftMember;
@@ -44,6 +46,11 @@ final class RaftNode
   private volatile long leaderTerm = NEVER;
   private volatile boolean closed;
   private boolean promotionRequested;
+
+/** The documents of the previous run, until this member applies an entry . */
+private volatile Optional<SortedMap<DocumentName, StoredDocument>> exported = Optional.empty();
+
+private boolean hasApplied;
 
   private RaftNode(
       RaftSettings settings,
@@ -105,6 +112,7 @@ final class RaftNode
       raft().setElectionTimeout(settings.timing().startupElectionTimeout());
     }
     dataDirectory.exporter().start();
+raft().getThreadContext().schedule(settings.timing().electionTimeout(), this::readExportIfLeaderless);
     CompletableFuture<?> ignored =
         new DiskRollbackCheck(raft(), dataDirectory, fatalHandler)
             .run(protocol, addressBook.others(settings.self()))
@@ -191,7 +199,22 @@ final class RaftNode
     return stateMachine().applied().state();
   }
 
-  RollbackRecovery recovery() {
+  /**
+ * A restarted member learns only from a leader which of its log entries are committed. Without
+ * one, it serves the export, which contains only committed documents. Runs on the Raft thread.
+ */
+private void readExportIfLeaderless() {
+  if (!hasApplied) {
+    exported = dataDirectory.exporter().readIfNewerThan(appliedIndex());
+    changes.notifyListeners();
+  }
+}
+
+SortedMap<DocumentName, StoredDocument> documents() {
+  return exported.orElseGet(() -> state().documents().all());
+}
+
+RollbackRecovery recovery() {
     return dataDirectory.recovery();
   }
 
@@ -334,6 +357,8 @@ final class RaftNode
 
   @Override
   public void onApplied(StoreStateMachine.Applied applied) {
+hasApplied = true;
+exported = Optional.empty();
     try {
       addressBook.persist(raft().getCluster(), applied);
       dataDirectory

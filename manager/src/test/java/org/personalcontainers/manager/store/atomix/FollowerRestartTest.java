@@ -1,0 +1,119 @@
+package org.personalcontainers.manager.store.atomix;
+
+import org.personalcontainers.manager.store.DocumentContent;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentWrite;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import org.personalcontainers.manager.store.MemberId;
+import java.nio.file.Path;
+import org.personalcontainers.manager.store.RaftRole;
+import java.nio.charset.StandardCharsets;
+import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.store.StoredDocument;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.personalcontainers.manager.store.Eventually.eventually;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import java.io.UncheckedIOException;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+/** A follower of three members restarts after its files were changed. */
+class FollowerRestartTest {
+  private static final MemberId MEMBER = TestRaftGroup.member(3);
+  private static final DocumentName NAME = new DocumentName("cluster");
+
+  @TempDir Path directory;
+  private TestRaftGroup group;
+  private Path segment;
+
+  @BeforeEach
+  void writeAndStopFollower() {
+    group = new TestRaftGroup(directory, 1, TestRaftGroup.SMALL_LIMITS, TestRaftGroup.NORMAL_ELECTIONS);
+    group.growTo(3);
+    for (String content : List.of("first", "second", "third")) {
+      eventually(content + " is committed", () -> tryWrite(content));
+    }
+    Path export = group.directory(MEMBER).resolve("export/~index.json");
+    long revision = group.leader().get(NAME).orElseThrow().revision();
+    eventually("the follower has exported the document", () -> Files.exists(export) && text(export).replace(" ", "").contains("\"cluster\":" + revision));
+    group.stop(MEMBER);
+    segment = group.directory(MEMBER).resolve("log/log-1.log");
+  }
+
+  private boolean tryWrite(String content) {
+    AtomixStore leader = group.leader();
+    long revision = leader.get(NAME).map(StoredDocument::revision).orElse(DocumentWrite.ABSENT);
+    return leader.role() instanceof RaftRole.Leader(long term) && leader.commit(term, List.of(new DocumentWrite.Put(NAME, revision, DocumentContent.of(content)))) instanceof StoreResult.Committed;
+  }
+
+  private static String text(Path file) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean hasLastWrite(AtomixStore store) {
+    return store.get(NAME).filter(found -> found.content().text().equals("third")).isPresent();
+  }
+
+  @AfterEach
+  void close() {
+    group.close();
+  }
+
+  @Test
+  void keepsSegmentWithCorruptEntryAndRecovers() throws IOException {
+    TestRaftGroup.delete(group.directory(MEMBER).resolve("export"));
+    assertKeptAndRecovered(text(segment).replace("second", "sec0nd"));
+  }
+
+  @Test
+  void keepsSegmentThatLostCommittedEntries() throws IOException {
+    assertKeptAndRecovered(text(segment).substring(0, text(segment).indexOf("second")));
+  }
+
+  private void assertKeptAndRecovered(String damaged) throws IOException {
+    Files.writeString(segment, damaged, StandardCharsets.ISO_8859_1);
+
+    AtomixStore store = group.open(MEMBER);
+
+    eventually("the follower has caught up", () -> group.isConsistent() && hasLastWrite(store));
+    Path quarantine = group.directory(MEMBER).resolve("damaged");
+    assertEquals(damaged, text(quarantine.resolve("log-1.log")));
+
+    TestRaftGroup.delete(quarantine);
+    group.stop(MEMBER);
+    group.open(MEMBER);
+    assertFalse(AtomixStore.hasDamagedLog(group.directory(MEMBER)), "the log is repaired");
+  }
+
+  @Test
+  void ignoresIncompleteLastEntry() throws IOException {
+    Files.write(segment, new byte[] {0, 0, 0, 3, 1, 2, 3, 4, 5, 6, 7}, StandardOpenOption.APPEND);
+
+    group.open(MEMBER);
+
+    assertFalse(AtomixStore.hasDamagedLog(group.directory(MEMBER)));
+  }
+
+  @Test
+  void servesExportAfterRestartWithoutQuorum() {
+    group.stop(TestRaftGroup.member(1));
+    group.stop(TestRaftGroup.member(2));
+
+    AtomixStore store = group.open(MEMBER);
+
+    eventually("the documents are readable", () -> hasLastWrite(store));
+    assertInstanceOf(RaftRole.NoLeader.class, store.role());
+    group.open(TestRaftGroup.member(1));
+    eventually("a new write is committed", () -> tryWrite("fourth"));
+    eventually("it replaces the export", () -> !hasLastWrite(store));
+  }
+}
