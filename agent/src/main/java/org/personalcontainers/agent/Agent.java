@@ -1,7 +1,5 @@
 package org.personalcontainers.agent;
 
-import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.agent.health.ManagerHealthProbe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,6 +31,7 @@ import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.agent.health.HealthEndpoint;
 import org.personalcontainers.agent.health.MachineProbe;
 import org.personalcontainers.agent.health.NetworkMonitor;
+import org.personalcontainers.agent.health.ManagerHealthProbe;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.agent.ingress.AcmeChallengeServer;
@@ -91,6 +90,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.transport.acceptor.RefusalLog;
+import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
@@ -363,7 +363,12 @@ final class Agent implements AutoCloseable {
 
     Supplier<Fact<StorageHealth>> storage = () -> Fact.unknown("not measured");
 
-    return new HealthEndpoint(BuildVersion.NUMBER, machine, network, storage, new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket())));
+    return new HealthEndpoint(
+        BuildVersion.NUMBER,
+        machine,
+        network,
+        storage,
+        new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket())));
   }
 
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {

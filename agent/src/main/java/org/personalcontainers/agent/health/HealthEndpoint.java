@@ -1,10 +1,10 @@
 package org.personalcontainers.agent.health;
 
-import org.personalcontainers.core.health.ManagerHealth;
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.core.health.MachineHealth;
+import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.StorageHealth;
@@ -21,7 +21,8 @@ public record HealthEndpoint(
     String version,
     Supplier<Fact<MachineHealth>> machine,
     Supplier<Fact<NetworkHealth>> network,
-    Supplier<Fact<StorageHealth>> storage, Supplier<Optional<ManagerHealth>> manager)
+    Supplier<Fact<StorageHealth>> storage,
+    Supplier<Optional<ManagerHealth>> manager)
     implements RequestHandler {
   private static final JsonCodec<NodeHealth> CODEC = JsonCodec.of(NodeHealth.class);
 
@@ -29,6 +30,12 @@ public record HealthEndpoint(
   public ServerResponse handle(ServerRequest request) {
     return ServerResponse.json(
         CODEC.write(
-            new NodeHealth(Instant.now(), version, machine.get(), network.get(), storage.get(), manager.get())));
+            new NodeHealth(
+                Instant.now(),
+                version,
+                machine.get(),
+                network.get(),
+                storage.get(),
+                manager.get())));
   }
 }

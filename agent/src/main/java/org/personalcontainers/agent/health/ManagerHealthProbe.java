@@ -1,16 +1,18 @@
 package org.personalcontainers.agent.health;
 
-import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.ClientResponse;
-import org.personalcontainers.core.json.DecodeException;
-import java.time.Duration;
 import java.io.IOException;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.health.ManagerHealth;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.personalcontainers.core.health.ManagerHealth;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.transport.http.BoundedHttpClient;
+import org.personalcontainers.transport.http.ClientResponse;
+
 /** Asks the manager on this node for its health. */
-public record ManagerHealthProbe(BoundedHttpClient manager) implements Supplier<Optional<ManagerHealth>> {
+public record ManagerHealthProbe(BoundedHttpClient manager)
+    implements Supplier<Optional<ManagerHealth>> {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final JsonCodec<ManagerHealth> CODEC = JsonCodec.of(ManagerHealth.class);
 

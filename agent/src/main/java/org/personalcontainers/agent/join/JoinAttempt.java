@@ -1,10 +1,10 @@
 package org.personalcontainers.agent.join;
 
-import java.util.function.BooleanSupplier;
-import java.net.InetAddress;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.JoinFile;
@@ -37,20 +37,21 @@ final class JoinAttempt {
   private final MembershipStore membership;
   private final JoinStatusProvider status;
   private final RandomGenerator random;
-private final BooleanSupplier hasManager;
+  private final BooleanSupplier hasManager;
 
   JoinAttempt(
       JoinFile joinFile,
       NodePublicKey ownKey,
       MembershipStore membership,
       JoinStatusProvider status,
-      RandomGenerator random, BooleanSupplier hasManager) {
+      RandomGenerator random,
+      BooleanSupplier hasManager) {
     this.joinFile = joinFile;
     this.ownKey = ownKey;
     this.membership = membership;
     this.status = status;
     this.random = random;
-this.hasManager = hasManager;
+    this.hasManager = hasManager;
   }
 
   /** The result of an attempt. */
@@ -89,19 +90,25 @@ this.hasManager = hasManager;
   }
 
   /**
- * Polls until there is a result. Throws if the connection is lost. A node that has lost its key
- * also sends its request to itself, because its own manager may be the leader.
- */
-Result run(JoinConnection connection, JoiningNode joiningNode, Listener listener) throws IOException {
-  if (!connection.serverKey().equals(ownKey)) {
-    return request(connection, joiningNode, listener);
+   * Polls until there is a result. Throws if the connection is lost. A node that has lost its key
+   * also sends its request to itself, because its own manager may be the leader.
+   */
+  Result run(JoinConnection connection, JoiningNode joiningNode, Listener listener)
+      throws IOException {
+    if (!connection.serverKey().equals(ownKey)) {
+      return request(connection, joiningNode, listener);
+    }
+    boolean askOwnManager =
+        hasManager.getAsBoolean()
+            && membership.state() instanceof MembershipState.Free
+            && !InetAddress.ofLiteral(joiningNode.address().value()).isLoopbackAddress();
+    Result result =
+        askOwnManager ? request(connection, joiningNode, listener) : new Result.OwnAddress();
+    return result instanceof Result.KeyMismatch ? new Result.OwnAddress() : result;
   }
-  boolean askOwnManager = hasManager.getAsBoolean() && membership.state() instanceof MembershipState.Free && !InetAddress.ofLiteral(joiningNode.address().value()).isLoopbackAddress();
-  Result result = askOwnManager ? request(connection, joiningNode, listener) : new Result.OwnAddress();
-  return result instanceof Result.KeyMismatch ? new Result.OwnAddress() : result;
-}
 
-private Result request(JoinConnection connection, JoiningNode joiningNode, Listener listener) throws IOException {
+  private Result request(JoinConnection connection, JoiningNode joiningNode, Listener listener)
+      throws IOException {
     JoinHello hello =
         new JoinHello(joinFile.cluster(), joinFile.key().id(), joiningNode, Nonce.generate(random));
     JoinChallenge challenge = connection.hello(hello, HELLO_TIMEOUT);

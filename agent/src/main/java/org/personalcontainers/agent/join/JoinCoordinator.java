@@ -1,7 +1,7 @@
 package org.personalcontainers.agent.join;
 
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -123,7 +123,9 @@ public final class JoinCoordinator implements AutoCloseable {
   }
 
   private JoinClient createClient(JoinFile file) {
-    JoinAttempt attempt = new JoinAttempt(file, ownKey, membership, status, random, () -> Files.exists(config.manager()));
+    JoinAttempt attempt =
+        new JoinAttempt(
+            file, ownKey, membership, status, random, () -> Files.exists(config.manager()));
     return new JoinClient(
         connector, attempt, this::joiningNode, () -> new JoinBackoff(random), config.log());
   }
@@ -177,7 +179,7 @@ public final class JoinCoordinator implements AutoCloseable {
   }
 
   /** Only a local manager can decide on a request from this node itself. */
-private AdmissionPolicy admissionPolicy(NodePublicKey client) {
+  private AdmissionPolicy admissionPolicy(NodePublicKey client) {
     boolean member = membership.state() instanceof MembershipState.Member;
     return member || joinFile.isEmpty() || client.equals(ownKey)
         ? new ForwardingAdmission(() -> BoundedHttpClient.unix(config.manager()))

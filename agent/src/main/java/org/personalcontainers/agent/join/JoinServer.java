@@ -1,10 +1,9 @@
 package org.personalcontainers.agent.join;
 
-import java.util.function.Function;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -36,9 +35,13 @@ public final class JoinServer {
   /**
    * Creates a server.
    *
-   * @param policy called with the client's key for each request, because this node can become a member at any time
+   * @param policy called with the client's key for each request, because this node can become a
+   *     member at any time
    */
-  JoinServer(NodePublicKey ownKey, Function<NodePublicKey, AdmissionPolicy> policy, RandomGenerator random) {
+  JoinServer(
+      NodePublicKey ownKey,
+      Function<NodePublicKey, AdmissionPolicy> policy,
+      RandomGenerator random) {
     this.ownKey = ownKey;
     this.policy = policy;
     this.random = random;

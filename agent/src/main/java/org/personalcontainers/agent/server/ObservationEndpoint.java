@@ -70,10 +70,12 @@ public final class ObservationEndpoint implements RequestHandler {
   }
 
   private Optional<StatusSnapshot> observe(ObserveRequest query) throws InterruptedException {
- return query.latestAfter().isZero() ? poller.fresh(query.maxAge(), TIMEOUT) : poller.fresh(query.maxAge(), query.latestAfter()).or(poller::latest);
-}
+    return query.latestAfter().isZero()
+        ? poller.fresh(query.maxAge(), TIMEOUT)
+        : poller.fresh(query.maxAge(), query.latestAfter()).or(poller::latest);
+  }
 
-private ServerResponse awaitChange(Optional<Fence> previousFence, ObserveRequest query)
+  private ServerResponse awaitChange(Optional<Fence> previousFence, ObserveRequest query)
       throws InterruptedException {
     Optional<StatusSnapshot> snapshot =
         poller.awaitChange(query.hash(), query.waitTimeout(), TIMEOUT);

@@ -15,7 +15,8 @@ import org.personalcontainers.transport.identity.RevokedKeys;
  * @param hash the hash of the status that the client already has; empty if it has none
  * @param waitTimeout how long to wait for a status with a different hash
  * @param maxAge the maximum age of the observation, if the client does not wait for a change
- * @param latestAfter how long to wait for a new observation before the latest one is returned, of any age; zero never returns an old one
+ * @param latestAfter how long to wait for a new observation before the latest one is returned, of
+ *     any age; zero never returns an old one
  * @param revokedKeys the leader's list of revoked keys; empty if the request does not include the
  *     list
  */
@@ -23,7 +24,9 @@ record ObserveRequest(
     Optional<FenceStore.SignedFence> signedFence,
     String hash,
     Duration waitTimeout,
-    Duration maxAge, Duration latestAfter, Optional<RevokedKeys> revokedKeys) {
+    Duration maxAge,
+    Duration latestAfter,
+    Optional<RevokedKeys> revokedKeys) {
   private static final long MAX_WAIT_SECONDS = 25;
   private static final long MAX_AGE_MILLIS = 1_000;
 
@@ -38,7 +41,8 @@ record ObserveRequest(
         query.getOrDefault("hash", ""),
         Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, parseNumber(query, "wait"))),
         Duration.ofMillis(Math.min(MAX_AGE_MILLIS, parseNumber(query, "within"))),
-        Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, parseNumber(query, "latestAfter"))), Optional.ofNullable(query.get("revoked")).map(RevokedKeys::parse));
+        Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, parseNumber(query, "latestAfter"))),
+        Optional.ofNullable(query.get("revoked")).map(RevokedKeys::parse));
   }
 
   Optional<Fence> fence() {

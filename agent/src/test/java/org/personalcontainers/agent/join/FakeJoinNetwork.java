@@ -113,6 +113,7 @@ final class FakeJoinNetwork implements AutoCloseable {
     private final AtomicInteger rateLimited = new AtomicInteger();
     private final AtomicInteger withoutAddress = new AtomicInteger();
     private volatile AdmissionPolicy policy;
+    private volatile boolean hasManager;
 
     Node(String name, JoinFile joinFile) throws IOException {
       this.name = new NodeName(name);
@@ -136,12 +137,13 @@ final class FakeJoinNetwork implements AutoCloseable {
     }
 
     JoinAttempt newAttempt(JoinStatusProvider status, Random nodeRandom) {
-      return new JoinAttempt(joinFile, key, membership, status, nodeRandom, () -> false);
+      return new JoinAttempt(joinFile, key, membership, status, nodeRandom, () -> hasManager);
     }
 
     /** Makes the node behave like a cluster member whose manager always returns this decision. */
     void alwaysDecide(JoinDecision decision) {
       policy = new FixedDecision(policy, decision);
+      hasManager = true;
     }
 
     /** Rate-limits this many requests before accepting one. */

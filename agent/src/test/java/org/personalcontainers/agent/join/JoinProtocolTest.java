@@ -169,6 +169,16 @@ class JoinProtocolTest {
   }
 
   @Test
+  void nodeWithoutIdentityAsksItsOwnManager() throws Exception {
+    try (FakeJoinNetwork network = new FakeJoinNetwork(directory, 22, 0)) {
+      FakeJoinNetwork.Node pi1 = network.addNode("pi1", FakeJoinNetwork.KEY, "pi1");
+      pi1.alwaysDecide(new JoinDecision.Admitted(admission(pi1)));
+      pi1.startJoining();
+      assertEquals(JoinClient.Progress.FINISHED, pi1.client.await(Duration.ofSeconds(30)));
+    }
+  }
+
+  @Test
   void stopsRequestingAfterLocalAdmission() throws Exception {
     try (FakeJoinNetwork network = new FakeJoinNetwork(directory, 22, 0)) {
       FakeJoinNetwork.Node pi1 = network.addNode("pi1", FakeJoinNetwork.KEY, "pi1", "pi2");

@@ -45,7 +45,8 @@ class UnsupportedNodeKeyTest {
     JoinServer server =
         new JoinServer(
             FakeJoinNetwork.newKey(),
-            _ -> { throw new AssertionError("the admission policy must not be called");
+            _ -> {
+              throw new AssertionError("the admission policy must not be called");
             },
             new Random(1));
     for (RequestHandler handler : new JoinEndpoints(server).handlers().values()) {

@@ -8,14 +8,14 @@ import java.time.Duration;
  */
 public enum FindingCode {
   // Managers
-  QUORUM_LOST(10),
+  QUORUM_LOST(15),
   MANAGER_UNREACHABLE(20),
   RAFT_LOG_DAMAGED(0),
   MIXED_VERSIONS(0),
 
   // Nodes
   NODE_UNREACHABLE(10),
-  NODE_IDENTITY_LOST(0),
+  NODE_IDENTITY_LOST(10),
 
   // Network
   PORT_BLOCKED(10),

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.health;
 
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
 import org.personalcontainers.core.status.Fact;
 
 /**
@@ -16,9 +16,15 @@ public record NodeHealth(
     String version,
     Fact<MachineHealth> machine,
     Fact<NetworkHealth> network,
-    Fact<StorageHealth> storage, Optional<ManagerHealth> manager) {
-/** Creates the report of a node without a manager. */
-public NodeHealth(Instant time, String version, Fact<MachineHealth> machine, Fact<NetworkHealth> network, Fact<StorageHealth> storage) {
- this(time, version, machine, network, storage, Optional.empty());
-}
+    Fact<StorageHealth> storage,
+    Optional<ManagerHealth> manager) {
+  /** Creates the report of a node without a manager. */
+  public NodeHealth(
+      Instant time,
+      String version,
+      Fact<MachineHealth> machine,
+      Fact<NetworkHealth> network,
+      Fact<StorageHealth> storage) {
+    this(time, version, machine, network, storage, Optional.empty());
+  }
 }

@@ -28,15 +28,14 @@ final class HealthDrill implements Drill {
               NetworkFaults.ALL,
 
               // Machines
-              MachineFaults.ALL
+              MachineFaults.ALL,
 
               // Volumes
 
               // Services
 
               // Managers
-
-              )
+              ManagerFaults.ALL)
           .flatMap(List::stream)
           .toList();
 

@@ -86,19 +86,23 @@ final class AgentClient {
   }
 
   /**
- * Observes without a fence, which changes nothing on the agent. Accepts the agent's previous
- * observation if a new one is slow, because Docker and Gluster are slow without quorum.
- */
-static Observation observeReadOnly(BoundedHttpClient agent, Duration timeout) {
-  try {
-    ClientResponse response = agent.get(OBSERVATION.with("within", "1000").with("latestAfter", "1").toString(), timeout);
-    return response.status() == 200 ? AgentProtocol.readObserveResponse(response.body()).observation() : new Observation.Unreachable(errorMessage(response), Duration.ZERO);
-  } catch (IOException | DecodeException e) {
-    return new Observation.Unreachable(describe(e), Duration.ZERO);
+   * Observes without a fence, which changes nothing on the agent. Accepts the agent's previous
+   * observation if a new one is slow, because Docker and Gluster are slow without quorum.
+   */
+  static Observation observeReadOnly(BoundedHttpClient agent, Duration timeout) {
+    try {
+      ClientResponse response =
+          agent.get(
+              OBSERVATION.with("within", "1000").with("latestAfter", "1").toString(), timeout);
+      return response.status() == 200
+          ? AgentProtocol.readObserveResponse(response.body()).observation()
+          : new Observation.Unreachable(errorMessage(response), Duration.ZERO);
+    } catch (IOException | DecodeException e) {
+      return new Observation.Unreachable(describe(e), Duration.ZERO);
+    }
   }
-}
 
-private static ObserveResult toResult(
+  private static ObserveResult toResult(
       ObserveResponse observed, Fence sentFence, FenceSigner signer) {
     Optional<Fence> higher = observed.fence().filter(sentFence::isSupersededBy);
     if (higher.isPresent() && !signer.verify(higher.get(), observed.signature())) {

@@ -1,20 +1,21 @@
 package org.personalcontainers.manager.agents;
 
-import org.personalcontainers.transport.http.BoundedHttpClient;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.Map;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.NodeSpec;
 import java.util.Objects;
-import org.personalcontainers.core.node.Observation;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.transport.http.BoundedHttpClient;
+
 /**
  * Observes the nodes for a manager that has no reconcile pass to display, such as a manager without
  * quorum. Thread-safe; concurrent callers share one round.
@@ -23,7 +24,9 @@ public final class ReadOnlyObserver {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration MAX_AGE = Duration.ofSeconds(2);
 
-  /** After a longer pause between two rounds, it is unknown how long a node has been unreachable. */
+  /**
+   * After a longer pause between two rounds, it is unknown how long a node has been unreachable.
+   */
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
   private final AgentConnector connector;
@@ -50,7 +53,10 @@ public final class ReadOnlyObserver {
     Map<NodeName, CompletableFuture<Observation>> requests = new HashMap<>();
     for (NodeSpec node : nodes) {
       BoundedHttpClient client = clients.computeIfAbsent(node, connector::connect);
-      requests.put(node.name(), CompletableFuture.supplyAsync(() -> AgentClient.observeReadOnly(client, TIMEOUT), Thread::startVirtualThread));
+      requests.put(
+          node.name(),
+          CompletableFuture.supplyAsync(
+              () -> AgentClient.observeReadOnly(client, TIMEOUT), Thread::startVirtualThread));
     }
     SortedMap<NodeName, Observation> observed = new TreeMap<>();
     requests.forEach((node, request) -> observed.put(node, withDuration(node, request.join())));

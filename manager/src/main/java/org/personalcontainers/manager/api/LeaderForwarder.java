@@ -1,23 +1,21 @@
 package org.personalcontainers.manager.api;
 
-import org.personalcontainers.core.api.ApiParameters;
-import java.util.ArrayList;
-import java.util.concurrent.CompletionService;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.Future;
-import java.util.List;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -50,23 +48,23 @@ public final class LeaderForwarder implements RequestHandler {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-/** After this time, a read is also sent over HTTPS. */
-private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(2);
+  /** After this time, a read is also sent over HTTPS. */
+  private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(2);
 
-/** How long all requests use HTTPS after it was faster than the group. */
-private static final Duration AVOID_GROUP_FOR = Duration.ofMinutes(1);
+  /** How long all requests use HTTPS after it was faster than the group. */
+  private static final Duration AVOID_GROUP_FOR = Duration.ofMinutes(1);
 
-/** After this time, the follower reports the status itself, which takes up to four seconds. */
-private static final Duration STATUS_TIMEOUT = Duration.ofMillis(4500);
+  /** After this time, the follower reports the status itself, which takes up to four seconds. */
+  private static final Duration STATUS_TIMEOUT = Duration.ofMillis(4500);
 
-/** How often a waiting request checks whether the leader has changed. */
+  /** How often a waiting request checks whether the leader has changed. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final ManagerApi api;
   private final ClusterAccess cluster;
   private final Supplier<ClusterTls> tls;
   private final int port;
-private volatile long avoidGroupUntil = System.nanoTime();
+  private volatile long avoidGroupUntil = System.nanoTime();
 
   /**
    * Creates a forwarder.
@@ -87,12 +85,14 @@ private volatile long avoidGroupUntil = System.nanoTime();
     try {
       caller = api.authenticate(request);
     } catch (ApiException e) {
-      return e.toResponse(); }
- return route(request, caller, System.nanoTime());
-}
+      return e.toResponse();
+    }
+    return route(request, caller, System.nanoTime());
+  }
 
-private ServerResponse route(ServerRequest request, Caller caller, long start) throws InterruptedException {
-if (cluster.raftRole() instanceof RaftRole.Follower role && !isFromManager(request)) {
+  private ServerResponse route(ServerRequest request, Caller caller, long start)
+      throws InterruptedException {
+    if (cluster.raftRole() instanceof RaftRole.Follower role && !isFromManager(request)) {
       boolean connected = cluster.peers().connected().contains(role.leader().node());
       if (!isServedLocally(request, caller, connected)) {
         return forward(role, request, caller, connected, start);
@@ -101,52 +101,57 @@ if (cluster.raftRole() instanceof RaftRole.Follower role && !isFromManager(reque
     return api.handleAs(request, caller);
   }
 
-/**
- * Stops waiting when the leader changes, because the old leader may be partitioned and never
- * respond. After a partial network failure, the group can lose messages while its view still
- * contains the leader, so a slow read is also sent over HTTPS.
- */
-private ServerResponse forward(RaftRole.Follower role, ServerRequest request, Caller caller, boolean connected, long start) throws InterruptedException {
-  NodeName leader = role.leader().node();
-  boolean read = request.method().equals("GET");
-  boolean useGroup = connected && System.nanoTime() - avoidGroupUntil >= 0;
-  CompletionService<ServerResponse> sender = new ExecutorCompletionService<>(Thread::startVirtualThread);
-  List<Future<ServerResponse>> attempts = new ArrayList<>();
-  attempts.add(sender.submit(() -> send(leader, request, caller, useGroup)));
-  try {
-    do {
-      Future<ServerResponse> done = sender.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-      if (done != null) {
-        if (!done.equals(attempts.getFirst())) {
-          avoidGroupUntil = System.nanoTime() + AVOID_GROUP_FOR.toNanos();
+  /**
+   * Stops waiting when the leader changes, because the old leader may be partitioned and never
+   * respond. After a partial network failure, the group can lose messages while its view still
+   * contains the leader, so a slow read is also sent over HTTPS.
+   */
+  private ServerResponse forward(
+      RaftRole.Follower role, ServerRequest request, Caller caller, boolean connected, long start)
+      throws InterruptedException {
+    NodeName leader = role.leader().node();
+    boolean read = request.method().equals("GET");
+    boolean useGroup = connected && System.nanoTime() - avoidGroupUntil >= 0;
+    CompletionService<ServerResponse> sender =
+        new ExecutorCompletionService<>(Thread::startVirtualThread);
+    List<Future<ServerResponse>> attempts = new ArrayList<>();
+    attempts.add(sender.submit(() -> send(leader, request, caller, useGroup)));
+    try {
+      do {
+        Future<ServerResponse> done = sender.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        if (done != null) {
+          if (!attempts.getFirst().isDone()) {
+            avoidGroupUntil = System.nanoTime() + AVOID_GROUP_FOR.toNanos();
+          }
+          return done.get();
         }
-        return done.get();
-      }
-      if (read && useGroup && attempts.size() == 1 && isOverdue(request, start, GROUP_TIMEOUT)) {
-        attempts.add(sender.submit(() -> send(leader, request, caller, false)));
-      }
-      if (isStatusRequest(request) && isOverdue(request, start, STATUS_TIMEOUT)) {
-        return api.handleAs(request, caller);
-      }
-    } while (canStillRespond(role, request));
-  } catch (ExecutionException e) {
-    throw new IllegalStateException(e.getCause());
-  } finally {
-    attempts.forEach(attempt -> attempt.cancel(true));
+        if (read && useGroup && attempts.size() == 1 && isOverdue(request, start, GROUP_TIMEOUT)) {
+          attempts.add(sender.submit(() -> send(leader, request, caller, false)));
+        }
+        if (isStatusRequest(request) && isOverdue(request, start, STATUS_TIMEOUT)) {
+          return api.handleAs(request, caller);
+        }
+      } while (canStillRespond(role, request));
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    } finally {
+      attempts.forEach(attempt -> attempt.cancel(true));
+    }
+    return read
+        ? route(request, caller, start)
+        : forwardingFailed(leader, request, "it is no longer the leader");
   }
-  return read ? route(request, caller, start) : forwardingFailed(leader, request, "it is no longer the leader");
-}
 
-/** A long poll has its wait time in addition. */
-private static boolean isOverdue(ServerRequest request, long start, Duration timeout) {
-  String wait = request.query().getOrDefault(ApiParameters.WAIT.name(), "");
-  long waitSeconds = wait.matches("[0-9]{1,9}") ? Long.parseLong(wait) : 0;
-  return System.nanoTime() - start > timeout.plusSeconds(waitSeconds).toNanos();
-}
+  /** A long poll has its wait time in addition. */
+  private static boolean isOverdue(ServerRequest request, long start, Duration timeout) {
+    String wait = request.query().getOrDefault(ApiParameters.WAIT.name(), "");
+    long waitSeconds = wait.matches("[0-9]{1,9}") ? Long.parseLong(wait) : 0;
+    return System.nanoTime() - start > timeout.plusSeconds(waitSeconds).toNanos();
+  }
 
-private static boolean isStatusRequest(ServerRequest request) {
-  return request.path().equals(ApiEndpoints.GET_STATUS.path());
-}
+  private static boolean isStatusRequest(ServerRequest request) {
+    return request.path().equals(ApiEndpoints.GET_STATUS.path());
+  }
 
   /**
    * A follower that stalls loses contact with a healthy leader. A change cannot be sent again, so
@@ -180,10 +185,12 @@ private static boolean isStatusRequest(ServerRequest request) {
         && peer.role() == CertificateRole.MANAGER;
   }
 
-  private ServerResponse send(NodeName leader, ServerRequest request, Caller caller, boolean useGroup)
+  private ServerResponse send(
+      NodeName leader, ServerRequest request, Caller caller, boolean useGroup)
       throws InterruptedException {
     try {
-      return useGroup ? forwardOverGroup(leader, request, caller)
+      return useGroup
+          ? forwardOverGroup(leader, request, caller)
           : forwardOverHttps(leader, request, caller);
     } catch (RequestNotSentException e) {
       return handleLocallyUnlessCancelled(request);
@@ -233,7 +240,7 @@ private static boolean isStatusRequest(ServerRequest request) {
         BoundedHttpClient.tls(
             address.get(), tls, new ExpectedPeer.Member(CertificateRole.MANAGER, leader.value()))) {
       client.peer(CONNECT_TIMEOUT);
-ClientResponse response =
+      ClientResponse response =
           client.call(request.method(), target.toString(), headers, request.body(), TIMEOUT);
       return new ServerResponse(response.status(), response.contentType(), response.body());
     }

@@ -1,16 +1,16 @@
 package org.personalcontainers.manager.cluster;
 
-import org.personalcontainers.core.node.Observation;
-import java.util.SortedMap;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RecoveryResult;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.DockerVolumes;
@@ -93,32 +93,35 @@ public record ApiContext(
         .orElseGet(() -> state.planningInput(Collections.emptySortedMap()));
   }
 
-/**
- * Returns this manager's last pass. Without one, returns the recent observations of a working
- * leader, or else observes the nodes, which takes a few seconds.
- */
-public ClusterSnapshot snapshot() {
-  ClusterState state = state();
-  if (state.supersededBy().isPresent()) {
-    throw staleState(state);
+  /**
+   * Returns this manager's last pass. Without one, returns the recent observations of a working
+   * leader, or else observes the nodes, which takes a few seconds.
+   */
+  public ClusterSnapshot snapshot() {
+    ClusterState state = state();
+    if (state.supersededBy().isPresent()) {
+      throw staleState(state);
+    }
+    boolean stalled = cluster.stallReason().isPresent();
+    Optional<ReconcilePass> pass = cluster.lastPass().filter(_ -> !stalled);
+    if (pass.isPresent()) {
+      return ClusterSnapshot.of(pass.get());
+    }
+    RaftRole role = cluster.raftRole();
+    Optional<CachedObservations> cached = cluster.peers().cachedObservations();
+    boolean observe =
+        switch (role) {
+          case RaftRole.NoLeader _ -> cluster.missingKey().isEmpty();
+          case RaftRole.Follower _ -> cached.filter(CachedObservations::isRecent).isEmpty();
+          case RaftRole.Leader _ -> stalled || cached.filter(last -> !last.isRecent()).isPresent();
+        };
+    return (observe
+            ? cluster.observeReadOnly()
+            : Optional.<SortedMap<NodeName, Observation>>empty())
+        .map(observed -> ClusterSnapshot.of(state, observed, Optional.empty()))
+        .or(() -> cached.map(last -> ClusterSnapshot.of(state, last)))
+        .orElseThrow(this::passUnavailable);
   }
-  boolean stalled = cluster.stallReason().isPresent();
-  Optional<ReconcilePass> pass = cluster.lastPass().filter(_ -> !stalled);
-  if (pass.isPresent()) {
-    return ClusterSnapshot.of(pass.get());
-  }
-  RaftRole role = cluster.raftRole();
-  Optional<CachedObservations> cached = cluster.peers().cachedObservations();
-  boolean observe = switch (role) {
-    case RaftRole.NoLeader _ -> cluster.missingKey().isEmpty();
-    case RaftRole.Follower _ -> cached.filter(CachedObservations::isRecent).isEmpty();
-    case RaftRole.Leader _ -> stalled || cached.filter(last -> !last.isRecent()).isPresent();
-  };
-  return (observe ? cluster.observeReadOnly() : Optional.<SortedMap<NodeName, Observation>>empty())
-      .map(observed -> ClusterSnapshot.of(state, observed, Optional.empty()))
-      .or(() -> cached.map(last -> ClusterSnapshot.of(state, last)))
-      .orElseThrow(this::passUnavailable);
-}
 
   private ApiException passUnavailable() {
     return switch (cluster.raftRole()) {

@@ -16,13 +16,13 @@ import org.personalcontainers.core.spec.SortedCopies;
 public record CachedObservations(
     NodeName source, SortedMap<NodeName, Observation> nodes, Duration age) {
   /** An idle leader broadcasts every 30 seconds. */
-private static final Duration MAX_RECENT_AGE = Duration.ofSeconds(45);
+  private static final Duration MAX_RECENT_AGE = Duration.ofSeconds(45);
 
-public CachedObservations {
+  public CachedObservations {
     nodes = SortedCopies.copy(nodes);
   }
 
-boolean isRecent() {
-  return age.compareTo(MAX_RECENT_AGE) < 0;
-}
+  boolean isRecent() {
+    return age.compareTo(MAX_RECENT_AGE) < 0;
+  }
 }

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.cluster;
 
-import org.personalcontainers.core.node.Observation;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.NodeStep;
@@ -45,14 +45,14 @@ public interface ClusterAccess {
   Optional<ReconcilePass> lastPass();
 
   /**
- * Observes the nodes without a fence, for display while there is no reconcile pass. Blocks for a
- * few seconds. Empty if this manager cannot contact agents.
- */
-default Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
-  return Optional.empty();
-}
+   * Observes the nodes without a fence, for display while there is no reconcile pass. Blocks for a
+   * few seconds. Empty if this manager cannot contact agents.
+   */
+  default Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
+    return Optional.empty();
+  }
 
-/** Returns this manager's Raft role. Does not block. */
+  /** Returns this manager's Raft role. Does not block. */
   RaftRole raftRole();
 
   /** Returns the reason if this manager is the leader but cannot reconcile. Does not block. */

@@ -16,19 +16,24 @@ import org.personalcontainers.manager.reconciler.ReconcilePass;
  * The view of the cluster that the API displays.
  *
  * @param cached present if the observations came from another manager
- * @param reconciled whether this is a pass of the reconciler; otherwise the plan is for display only
+ * @param reconciled whether this is a pass of the reconciler; otherwise the plan is for display
+ *     only
  */
-public record ClusterSnapshot(PlanningInput input, Plan plan, Optional<CachedObservations> cached, boolean reconciled) {
+public record ClusterSnapshot(
+    PlanningInput input, Plan plan, Optional<CachedObservations> cached, boolean reconciled) {
   public static ClusterSnapshot of(ReconcilePass pass) {
     return new ClusterSnapshot(pass.input(), pass.plan(), Optional.empty(), true);
   }
 
   public static ClusterSnapshot of(ClusterState state, CachedObservations cached) {
- return of(state, cached.nodes(), Optional.of(cached));
-}
+    return of(state, cached.nodes(), Optional.of(cached));
+  }
 
-static ClusterSnapshot of(ClusterState state, SortedMap<NodeName, Observation> observed, Optional<CachedObservations> cached) {
-SortedMap<NodeName, Observation> nodes = new TreeMap<>();
+  static ClusterSnapshot of(
+      ClusterState state,
+      SortedMap<NodeName, Observation> observed,
+      Optional<CachedObservations> cached) {
+    SortedMap<NodeName, Observation> nodes = new TreeMap<>();
     for (NodeName node : state.spec().nodes().keySet()) {
       nodes.put(node, Optional.ofNullable(observed.get(node)).orElse(notObserved()));
     }

@@ -12,11 +12,14 @@ final class HealthChecks {
   private static final List<HealthCheck> ALL =
       List.of(
           // Quorum and identity
+          new QuorumHealthCheck(),
+          new IdentityHealthCheck(),
 
           // Network
           new NetworkHealthCheck(),
 
           // Nodes
+          new LeaderConnectionHealthCheck(),
           new NodeHealthCheck(),
 
           // Machines
@@ -27,6 +30,8 @@ final class HealthChecks {
           new HostConfigurationHealthCheck(),
 
           // Managers
+          new ManagerHealthCheck(),
+          new VersionHealthCheck(),
 
           // Volumes
 

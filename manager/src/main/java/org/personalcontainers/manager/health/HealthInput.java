@@ -9,6 +9,7 @@ import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.MachineHealth;
+import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -19,6 +20,7 @@ import org.personalcontainers.manager.store.StoredDocument;
 /**
  * Everything that health checks read.
  *
+ * @param self the node of the manager that runs the checks
  * @param cluster the spec, the ledger and the observations
  * @param status the managers, and the work that the reconciler cannot do
  * @param nodes the latest report of each agent that responded
@@ -27,6 +29,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  */
 record HealthInput(
     Instant now,
+    NodeName self,
     PlanningInput cluster,
     Plan plan,
     ClusterStatus status,
@@ -47,6 +50,11 @@ record HealthInput(
 
   Optional<MachineHealth> machine(NodeName node) {
     return health(node).flatMap(health -> health.machine().ifKnown());
+  }
+
+  /** Returns the report of the node's manager, if both it and the agent responded. */
+  Optional<ManagerHealth> manager(NodeName node) {
+    return health(node).flatMap(NodeHealth::manager).filter(_ -> cluster.status(node).isPresent());
   }
 
   Optional<NodeHealth> health(NodeName node) {

@@ -228,9 +228,7 @@ public final class HealthMonitor implements AutoCloseable {
   }
 
   private boolean isCurrent(ClusterSnapshot snapshot) {
-    return cluster.raftRole() instanceof RaftRole.Leader
-        && snapshot.cached().isEmpty()
-        && !passOutdated;
+    return cluster.raftRole() instanceof RaftRole.Leader && snapshot.reconciled() && !passOutdated;
   }
 
   private Finding notObserved() {
@@ -253,6 +251,7 @@ public final class HealthMonitor implements AutoCloseable {
     return HealthChecks.evaluate(
         new HealthInput(
             now(),
+            self,
             snapshot.input(),
             snapshot.plan(),
             status,

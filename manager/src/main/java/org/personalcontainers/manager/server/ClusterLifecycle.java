@@ -1,8 +1,5 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.core.process.BuildVersion;
-import org.personalcontainers.core.health.ManagerHealth;
-import org.personalcontainers.core.node.Observation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.personalcontainers.core.health.ManagerHealth;
+import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
@@ -110,11 +110,11 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
   }
 
   @Override
-public Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
-  return runtime.flatMap(ClusterRuntime::observeReadOnly);
-}
+  public Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
+    return runtime.flatMap(ClusterRuntime::observeReadOnly);
+  }
 
-@Override
+  @Override
   public RaftRole raftRole() {
     return runtime
         .map(running -> running.cluster().raftRole())
@@ -220,15 +220,16 @@ public Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
   }
 
   ManagerHealth managerHealth() {
-  Optional<NodeName> leader = switch (raftRole()) {
-    case RaftRole.Leader _ -> Optional.of(identity.node());
-    case RaftRole.Follower(MemberId member, _) -> Optional.of(member.node());
-    case RaftRole.NoLeader _ -> Optional.empty();
-  };
-  return new ManagerHealth(BuildVersion.NUMBER, leader, stores.hasDamagedLog());
-}
+    Optional<NodeName> leader =
+        switch (raftRole()) {
+          case RaftRole.Leader _ -> Optional.of(identity.node());
+          case RaftRole.Follower(MemberId member, _) -> Optional.of(member.node());
+          case RaftRole.NoLeader _ -> Optional.empty();
+        };
+    return new ManagerHealth(BuildVersion.NUMBER, leader, stores.hasDamagedLog());
+  }
 
-/** Executes a command from the leader and returns this manager's status. Idempotent. */
+  /** Executes a command from the leader and returns this manager's status. Idempotent. */
   synchronized ManagerStatus execute(MemberCommand command) throws IOException {
     switch (command.action()) {
       case MemberCommand.Identify identify -> {}

@@ -1,16 +1,16 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.manager.agents.ReadOnlyObserver;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.agents.AgentStackClient;
+import org.personalcontainers.manager.agents.ReadOnlyObserver;
 import org.personalcontainers.manager.certificates.AcmeGateway;
 import org.personalcontainers.manager.certificates.CertificateController;
 import org.personalcontainers.manager.cluster.ApiContext;
@@ -47,7 +47,7 @@ final class ClusterRuntime implements AutoCloseable {
   private final RaftClusterAccess cluster;
   private final RaftMembershipController membership;
   private final PeerService peers;
-private final ReadOnlyObserver observer;
+  private final ReadOnlyObserver observer;
   private final RegistryLoops registries;
   private final EventWriter eventWriter;
   private final CertificateController certificates;
@@ -81,7 +81,7 @@ private final ReadOnlyObserver observer;
       Observers observers,
       Remotes remotes) {
     this.opened = opened;
-this.observer = new ReadOnlyObserver(connector, System::nanoTime);
+    this.observer = new ReadOnlyObserver(connector, System::nanoTime);
     DocumentStore store =
         new VersionedStore(
             opened.store(),
@@ -192,10 +192,10 @@ this.observer = new ReadOnlyObserver(connector, System::nanoTime);
   }
 
   Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
-  return cluster.state().map(state -> observer.observe(state.spec().nodes().values()));
-}
+    return cluster.state().map(state -> observer.observe(state.spec().nodes().values()));
+  }
 
-ClusterAccess cluster() {
+  ClusterAccess cluster() {
     return cluster;
   }
 

@@ -149,7 +149,8 @@ public final class Manager implements AutoCloseable {
             new SocketRouter(
                 new BootstrapEndpoints(bootstrapper, PlanView::preview, eventLog).router(),
                 new JoinRequestEndpoints(admission),
-                new MemberCommandEndpoint(self.node(), lifecycle::execute), lifecycle::managerHealth,
+                new MemberCommandEndpoint(self.node(), lifecycle::execute),
+                lifecycle::managerHealth,
                 routes,
                 new UnixGroups(paths.groupFile())));
     BoundedHttpServer tlsServer = openPort(paths, self, api, routes);

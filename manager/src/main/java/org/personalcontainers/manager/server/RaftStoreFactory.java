@@ -75,10 +75,10 @@ final class RaftStoreFactory {
   }
 
   boolean hasDamagedLog() {
-  return AtomixStore.hasDamagedLog(paths.raftDirectory());
-}
+    return AtomixStore.hasDamagedLog(paths.raftDirectory());
+  }
 
-int port() {
+  int port() {
     return paths.ports().raft();
   }
 
@@ -88,8 +88,10 @@ int port() {
     }
     RaftGroupFile groupFile = GROUP_FILE_CODEC.read(Files.readAllBytes(groupFilePath()));
     AtomixStore store = AtomixStore.open(settings(groupFile), openTransport(), fatalHandler);
-// To the other managers, a damaged log looks like a disk rollback.
-if (!hasDamagedLog()) { store.onDiskRollback(onDiskRollback); }
+    // To the other managers, a damaged log looks like a disk rollback.
+    if (!hasDamagedLog()) {
+      store.onDiskRollback(onDiskRollback);
+    }
     return Optional.of(open(store, groupFile.group()));
   }
 

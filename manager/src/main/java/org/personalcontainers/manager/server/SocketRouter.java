@@ -1,12 +1,12 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.health.ManagerHealth;
-import java.util.function.Supplier;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.health.ManagerHealth;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.api.ApiRouter;
 import org.personalcontainers.manager.join.JoinRequestEndpoints;
 import org.personalcontainers.manager.user.Caller;
@@ -32,13 +32,16 @@ final class SocketRouter implements RequestHandler {
   SocketRouter(
       ApiRouter bootstrap,
       JoinRequestEndpoints joinEndpoints,
-      RequestHandler membership, Supplier<ManagerHealth> health,
+      RequestHandler membership,
+      Supplier<ManagerHealth> health,
       RequestHandler api,
       UnixGroups groups) {
     this.bootstrap = bootstrap;
     this.agentRoutes = joinEndpoints.agentHandlers();
     agentRoutes.put("POST /v1/membership", membership);
-agentRoutes.put("GET " + ManagerHealth.PATH, _ -> ServerResponse.json(JsonCodec.of(ManagerHealth.class).write(health.get())));
+    agentRoutes.put(
+        "GET " + ManagerHealth.PATH,
+        _ -> ServerResponse.json(JsonCodec.of(ManagerHealth.class).write(health.get())));
     this.api = api;
     this.groups = groups;
   }

@@ -13,13 +13,11 @@ import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.planner.DesiredManagers;
 
 /** Compares the actual Raft members with the desired ones. */
-final class RaftMemberWarnings {
+public final class RaftMemberWarnings {
   private static final String MISSING = " does not have a copy of the cluster state yet";
   private static final String UNREACHABLE = " is unreachable";
 
-  /** Used until the leader has contacted that manager and has a specific reason. */
-  private static final String LOG_HINT =
-      "; to see why, run on that node: journalctl -u personal-containers-manager";
+  private static final String STALLED = " is the leader but cannot reconcile";
 
   private RaftMemberWarnings() {}
 
@@ -53,8 +51,17 @@ final class RaftMemberWarnings {
         .filter(follower -> ManagerView.isUnreachable(follower.getValue()))
         .map(follower -> follower.getKey().node())
         .filter(node -> input.status(node).isPresent())
-        .map(node -> warning(node, UNREACHABLE, reason(unreachableReasons, node).orElse(LOG_HINT)))
+        .map(node -> warning(node, UNREACHABLE, reason(unreachableReasons, node).orElse("")))
         .toList();
+  }
+
+  static PlanResponse.Wait stalled(NodeName leader, String reason) {
+    return warning(leader, STALLED, ": " + reason);
+  }
+
+  /** Returns whether the wait is one of these warnings. */
+  public static boolean matches(PlanResponse.Wait wait) {
+    return withoutReasonIfWarning(wait).isPresent();
   }
 
   private static Optional<String> reason(
@@ -64,11 +71,16 @@ final class RaftMemberWarnings {
 
   /** Strips the reason, which can differ between attempts without the status changing. */
   static PlanResponse.Wait withoutReason(PlanResponse.Wait warning) {
+    return withoutReasonIfWarning(warning).orElse(warning);
+  }
+
+  private static Optional<PlanResponse.Wait> withoutReasonIfWarning(PlanResponse.Wait warning) {
     return warning.node().stream()
-        .flatMap(node -> Stream.of(MISSING, UNREACHABLE).map(problem -> warning(node, problem, "")))
+        .flatMap(
+            node ->
+                Stream.of(MISSING, UNREACHABLE, STALLED).map(problem -> warning(node, problem, "")))
         .filter(bare -> warning.text().startsWith(bare.text()))
-        .findFirst()
-        .orElse(warning);
+        .findFirst();
   }
 
   private static PlanResponse.Wait warning(NodeName node, String problem, String reason) {

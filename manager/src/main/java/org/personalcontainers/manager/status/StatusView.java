@@ -45,7 +45,9 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             snapshot.input().spec().cluster(),
             snapshot.input().ledger().revision(),
             HealthReport.of(Instant.EPOCH, List.of()),
-            snapshot.reconciled() ? state(stuck, nodes, next, waiting) : stateWithoutOwnPass(leader),
+            snapshot.reconciled()
+                ? state(stuck, nodes, next, waiting)
+                : stateWithoutOwnPass(leader),
             leader,
             new ManagerView(cluster, self).all(),
             snapshot
@@ -59,18 +61,12 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             waiting);
     String hash = hash(withoutVolatileFields(unhashed));
     // Added after hashing: these entries can differ on every pass without the status changing.
-    cluster.stallReason().map(this::stalledWarning).ifPresent(waiting::addFirst);
+    cluster
+        .stallReason()
+        .map(reason -> RaftMemberWarnings.stalled(self, reason))
+        .ifPresent(waiting::addFirst);
     waiting.addAll(HealWarnings.unknownHealCounts(snapshot.input(), snapshot.plan()));
     return with(hash, unhashed.cached(), nodes, waiting, unhashed);
-  }
-
-  private PlanResponse.Wait stalledWarning(String reason) {
-    return new PlanResponse.Wait(
-        PlanResponse.Kind.NODE,
-        "managers",
-        Optional.of(self),
-        "the leader " + self + " cannot reconcile: " + reason,
-        Optional.empty());
   }
 
   /**

@@ -1,15 +1,14 @@
 package org.personalcontainers.manager.agents;
 
-import java.time.Duration;
-import org.personalcontainers.core.node.Observation;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -24,6 +23,7 @@ import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.ledger.ClusterId;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.step.Fence;
@@ -71,7 +71,7 @@ final class AgentConnectorTest {
           AgentProtocol.write(
               new ObserveResponse("a", Optional.of(OWN_FENCE), FreshNodes.observation(PI1))));
   private BoundedHttpServer server;
-private volatile boolean fenced;
+  private volatile boolean fenced;
 
   private static ClusterTls member(ClusterCa ca, CertificateRole role, String name) {
     TlsIdentity unenrolled = TlsIdentity.selfSigned(name);
@@ -93,8 +93,10 @@ private volatile boolean fenced;
   }
 
   private ServerResponse handle(ServerRequest request) throws InterruptedException {
-    if (request.query().containsKey("term")) { fenced = true; }
-if (request.query().containsKey("wait")) {
+    if (request.query().containsKey("term")) {
+      fenced = true;
+    }
+    if (request.query().containsKey("wait")) {
       watched.countDown();
       new CountDownLatch(1).await();
     }
@@ -127,21 +129,24 @@ if (request.query().containsKey("wait")) {
   }
 
   @Test
-void observesReadOnlyWithoutFence() {
-  AtomicLong clock = new AtomicLong();
-  ReadOnlyObserver observer = new ReadOnlyObserver(this::connect, clock::get);
-  var nodes = FreshNodes.spec(2).nodes().values();
+  void observesReadOnlyWithoutFence() {
+    AtomicLong clock = new AtomicLong();
+    ReadOnlyObserver observer = new ReadOnlyObserver(this::connect, clock::get);
+    var nodes = FreshNodes.spec(2).nodes().values();
 
-  observer.observe(nodes);
-  clock.set(Duration.ofSeconds(12).toNanos());
-  var observed = observer.observe(nodes);
+    observer.observe(nodes);
+    clock.set(Duration.ofSeconds(12).toNanos());
+    var observed = observer.observe(nodes);
 
-  assertEquals(FreshNodes.observation(PI1), observed.get(PI1));
-  assertEquals(Duration.ofSeconds(12), assertInstanceOf(Observation.Unreachable.class, observed.get(new NodeName("pi2"))).unreachableFor());
-  assertFalse(fenced);
-}
+    assertEquals(FreshNodes.observation(PI1), observed.get(PI1));
+    assertEquals(
+        Duration.ofSeconds(12),
+        assertInstanceOf(Observation.Unreachable.class, observed.get(new NodeName("pi2")))
+            .unreachableFor());
+    assertFalse(fenced);
+  }
 
-@Test
+  @Test
   void rejectsOversizedResponse() throws InterruptedException {
     observation = ServerResponse.json(new byte[AgentConnector.MAX_RESPONSE_BYTES + 1]);
     String result = observe().toString();

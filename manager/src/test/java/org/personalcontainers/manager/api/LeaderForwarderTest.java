@@ -1,18 +1,18 @@
 package org.personalcontainers.manager.api;
 
-import java.util.concurrent.CountDownLatch;
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -59,28 +59,44 @@ class LeaderForwarderTest {
   }
 
   @Test
-void usesHttpsIfGroupLosesRequests() throws Exception {
-  try (BoundedHttpServer leader = leader()) {
-    LeaderForwarder follower = follower(leader.address().getPort());
-    fixture.cluster().connect(new UnresponsiveLeader(ApiFixture.PI1));
+  void usesHttpsIfGroupLosesRequests() throws Exception {
+    try (BoundedHttpServer leader = leader()) {
+      LeaderForwarder follower = follower(leader.address().getPort());
+      fixture.cluster().connect(new UnresponsiveLeader(ApiFixture.PI1));
 
-    assertEquals(200, follower.handle(get("/v1/status")).status());
-    assertEquals(200, assertTimeoutPreemptively(Duration.ofSeconds(20), () -> follower.handle(put())).status());
-    assertEquals(List.of("manager pi1 GET /v1/status for anna", "manager pi1 PUT /v1/spec for anna"), received);
+      assertEquals(200, follower.handle(get("/v1/status")).status());
+      assertEquals(
+          200,
+          assertTimeoutPreemptively(Duration.ofSeconds(20), () -> follower.handle(put())).status());
+      assertEquals(
+          List.of("manager pi1 GET /v1/status for anna", "manager pi1 PUT /v1/spec for anna"),
+          received);
+    }
   }
-}
 
-@Test
-void servesStatusItselfIfLeaderNeverResponds() throws Exception {
-  try (BoundedHttpServer leader = BoundedHttpServer.tls(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> ClusterTls.of(manager), ServerLimits.forDaemon(), _ -> { new CountDownLatch(1).await(); return ServerResponse.noContent(); })) {
-    LeaderForwarder follower = follower(leader.address().getPort());
-    fixture.cluster().allowReadOnlyObservations();
+  @Test
+  void servesStatusItselfIfLeaderNeverResponds() throws Exception {
+    try (BoundedHttpServer leader =
+        BoundedHttpServer.tls(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            () -> ClusterTls.of(manager),
+            ServerLimits.forDaemon(),
+            _ -> {
+              new CountDownLatch(1).await();
+              return ServerResponse.noContent();
+            })) {
+      LeaderForwarder follower = follower(leader.address().getPort());
+      fixture.cluster().allowReadOnlyObservations();
 
-    assertEquals(200, assertTimeoutPreemptively(Duration.ofSeconds(20), () -> follower.handle(get("/v1/status"))).status());
+      assertEquals(
+          200,
+          assertTimeoutPreemptively(
+                  Duration.ofSeconds(20), () -> follower.handle(get("/v1/status")))
+              .status());
+    }
   }
-}
 
-@Test
+  @Test
   void stopsWaitingWhenLeaderChanges() throws Exception {
     assertEquals(200, sendWhileLeaderIsPartitioned(get("/v1/status")).status());
   }

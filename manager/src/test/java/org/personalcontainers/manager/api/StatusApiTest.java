@@ -99,10 +99,7 @@ class StatusApiTest {
     setPi2LastContact(Duration.ofSeconds(9));
     ClusterStatus status = read(ClusterStatus.class, get("/v1/status"));
     assertEquals(ClusterStatus.State.BLOCKED, status.state());
-    assertEquals(
-        "the manager on pi2 is unreachable; to see why, run on that node: journalctl -u"
-            + " personal-containers-manager",
-        status.waiting().getLast().text());
+    assertEquals("the manager on pi2 is unreachable", status.waiting().getLast().text());
   }
 
   /** The store does not change when the manager responds again. */

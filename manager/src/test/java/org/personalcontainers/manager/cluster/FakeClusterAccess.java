@@ -60,7 +60,7 @@ public final class FakeClusterAccess implements ClusterAccess {
   private boolean executesSteps = true;
   private Optional<ClusterState> frozenState = Optional.empty();
   private boolean member;
-private boolean observesReadOnly;
+  private boolean observesReadOnly;
   private long index = 10;
   private int waits;
   private Optional<SortedSet<NodeName>> raftMembers = Optional.empty();
@@ -193,16 +193,16 @@ private boolean observesReadOnly;
   }
 
   /** By default, only the leader can observe the nodes. */
-public synchronized void allowReadOnlyObservations() {
-  observesReadOnly = true;
-}
+  public synchronized void allowReadOnlyObservations() {
+    observesReadOnly = true;
+  }
 
-@Override
-public synchronized Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
-  return observesReadOnly ? Optional.of(SortedCopies.copy(observations)) : Optional.empty();
-}
+  @Override
+  public synchronized Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
+    return observesReadOnly ? Optional.of(SortedCopies.copy(observations)) : Optional.empty();
+  }
 
-private ReconcilePass pass(ClusterState now) {
+  private ReconcilePass pass(ClusterState now) {
     PlanningInput input = now.planningInput(observations);
     return new ReconcilePass(3, now, input, ValidatingPlanner.planAndValidate(input), index);
   }

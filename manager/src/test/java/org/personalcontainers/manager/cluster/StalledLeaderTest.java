@@ -96,7 +96,9 @@ class StalledLeaderTest {
     failLeaderLoop("too slow");
     ClusterStatus status = status(cachedOnly);
     assertEquals(ClusterStatus.State.BLOCKED, status.state());
-    assertEquals("the leader pi1 cannot reconcile: too slow", status.waiting().getFirst().text());
+    assertEquals(
+        "the manager on pi1 is the leader but cannot reconcile: too slow",
+        status.waiting().getFirst().text());
     failLeaderLoop("far too slow");
     assertEquals(status.hash(), status(cachedOnly).hash());
     recorder.onPlanned(pass);

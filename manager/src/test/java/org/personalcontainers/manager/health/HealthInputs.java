@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.MachineHealth;
+import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.StorageHealth;
@@ -129,6 +130,19 @@ final class HealthInputs {
             old.time(), old.version(), old.machine(), old.network(), Fact.known(storage)));
   }
 
+  HealthInputs manager(NodeName node, ManagerHealth manager) {
+    NodeHealth old = health(node);
+    return report(
+        node,
+        new NodeHealth(
+            old.time(),
+            old.version(),
+            old.machine(),
+            old.network(),
+            old.storage(),
+            Optional.of(manager)));
+  }
+
   NodeHealth health(NodeName node) {
     return Objects.requireNonNull(nodes.get(node)).health();
   }
@@ -143,6 +157,7 @@ final class HealthInputs {
     ClusterSnapshot snapshot = ClusterSnapshot.of(pass());
     return new HealthInput(
         NOW,
+        PI1,
         snapshot.input(),
         snapshot.plan(),
         new StatusView(cluster, PI1).of(snapshot, leader),

@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.store.atomix;
 
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,11 +58,11 @@ public final class AtomixStore implements DocumentStore {
   }
 
   /** Returns whether a damaged log file was found at a start and has not been deleted since. */
-public static boolean hasDamagedLog(Path directory) {
-  return Files.exists(LogDamageCheck.quarantine(directory));
-}
+  public static boolean hasDamagedLog(Path directory) {
+    return Files.exists(LogDamageCheck.quarantine(directory));
+  }
 
-/**
+  /**
    * Creates a Raft group with this member as its only voter.
    *
    * @param group a name that no other group has ever had, even one with the same members

@@ -45,9 +45,10 @@ record DataDirectory(
     Path directory = settings.directory();
     DurableSnapshotStore snapshots = DurableSnapshotStore.open(directory.resolve("snapshots"));
     DocumentExporter exporter = new DocumentExporter(directory.resolve("export"));
-Path logPath = AtomicFiles.createDirectory(directory.resolve("log"));
-new LogDamageCheck(directory, new LogDirectory(logPath)).run(snapshots.getCurrentSnapshotIndex(), exporter.exportedIndex());
-LogDirectory log = LogDirectory.open(logPath);
+    Path logPath = AtomicFiles.createDirectory(directory.resolve("log"));
+    new LogDamageCheck(directory, new LogDirectory(logPath))
+        .run(snapshots.getCurrentSnapshotIndex(), exporter.exportedIndex());
+    LogDirectory log = LogDirectory.open(logPath);
     RaftStorage storage = log.storage(settings.limits(), snapshots);
     MembershipFiles membershipFiles = new MembershipFiles(directory);
     membershipFiles.repair(storage, log.isUsed() || snapshots.newest().isPresent());
@@ -61,7 +62,8 @@ LogDirectory log = LogDirectory.open(logPath);
         VoteRecord.open(directory.resolve("votes")),
         RollbackRecovery.open(directory),
         snapshots,
-        storage, exporter);
+        storage,
+        exporter);
   }
 
   @Override

@@ -1,22 +1,22 @@
 package org.personalcontainers.manager.store.atomix;
 
-import java.util.Collections;
-import org.personalcontainers.manager.store.DocumentContent;
-import org.personalcontainers.manager.store.DocumentName;
-import java.util.Optional;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.manager.store.DocumentContent;
+import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.StoredDocument;
 
@@ -98,36 +98,41 @@ final class DocumentExporter implements AutoCloseable {
 
   /** If the index is missing or corrupt, everything is exported again. */
   private ExportIndex readIndex() throws IOException {
- try { return CODEC.read(Files.readAllBytes(directory.resolve(INDEX))); } catch (NoSuchFileException | DecodeException e) { return new ExportIndex(1, 0, new TreeMap<>()); } }
-
-/** Returns the log index of the export on disk, or 0 if there is no readable export. */
-long exportedIndex() {
-  try {
-    ExportIndex exported = readIndex();
-    return exported.documents().isEmpty() ? 0 : exported.index();
-  } catch (IOException e) {
-    return 0;
+    try {
+      return CODEC.read(Files.readAllBytes(directory.resolve(INDEX)));
+    } catch (NoSuchFileException | DecodeException e) {
+      return new ExportIndex(1, 0, new TreeMap<>());
+    }
   }
-}
 
-/** Reads the exported documents. Empty if they are unreadable or not newer than the log index. */
-Optional<SortedMap<DocumentName, StoredDocument>> readIfNewerThan(long index) {
-  try {
-    ExportIndex exported = readIndex();
-    if (exported.index() <= index) {
+  /** Returns the log index of the export on disk, or 0 if there is no readable export. */
+  long exportedIndex() {
+    try {
+      ExportIndex exported = readIndex();
+      return exported.documents().isEmpty() ? 0 : exported.index();
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  /** Reads the exported documents. Empty if they are unreadable or not newer than the log index. */
+  Optional<SortedMap<DocumentName, StoredDocument>> readIfNewerThan(long index) {
+    try {
+      ExportIndex exported = readIndex();
+      if (exported.index() <= index) {
+        return Optional.empty();
+      }
+      SortedMap<DocumentName, StoredDocument> documents = new TreeMap<>();
+      for (var entry : exported.documents().entrySet()) {
+        DocumentName name = new DocumentName(entry.getKey());
+        DocumentContent content = DocumentContent.of(Files.readAllBytes(file(entry.getKey())));
+        documents.put(name, new StoredDocument(name, entry.getValue(), content));
+      }
+      return Optional.of(Collections.unmodifiableSortedMap(documents));
+    } catch (IOException e) {
       return Optional.empty();
     }
-    SortedMap<DocumentName, StoredDocument> documents = new TreeMap<>();
-    for (var entry : exported.documents().entrySet()) {
-      DocumentName name = new DocumentName(entry.getKey());
-      DocumentContent content = DocumentContent.of(Files.readAllBytes(file(entry.getKey())));
-      documents.put(name, new StoredDocument(name, entry.getValue(), content));
-    }
-    return Optional.of(Collections.unmodifiableSortedMap(documents));
-  } catch (IOException e) {
-    return Optional.empty();
   }
-}
 
   private void write(StoreStateMachine.Applied applied) throws IOException {
     DocumentSet documents = applied.state().documents();
@@ -178,7 +183,7 @@ Optional<SortedMap<DocumentName, StoredDocument>> readIfNewerThan(long index) {
     LockSupport.unpark(thread);
     try {
       // Unlike join(Duration), this accepts a thread that a failed start never started.
-thread.join(CLOSE_TIMEOUT.toMillis());
+      thread.join(CLOSE_TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,11 +1,12 @@
 package org.personalcontainers.manager.store.atomix;
 
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.Optional;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.zip.CRC32;
+
 /**
  * Detects damage in the Raft log and keeps a copy of the damaged segment. Must run before the log
  * is repaired or opened, because Atomix silently discards everything after an invalid entry. An
@@ -34,7 +35,8 @@ record LogDamageCheck(Path directory, LogDirectory log) {
         System.err.println("the Raft log is damaged at " + damaged.get() + "; see " + quarantine);
         AtomicFiles.createDirectory(quarantine);
         if (Files.isRegularFile(damaged.get())) {
-          AtomicFiles.write(quarantine.resolve(damaged.get().getFileName()), Files.readAllBytes(damaged.get()));
+          AtomicFiles.write(
+              quarantine.resolve(damaged.get().getFileName()), Files.readAllBytes(damaged.get()));
         }
       }
     } catch (IOException e) {

@@ -127,12 +127,12 @@ record LogDirectory(Path directory) {
   }
 
   /** Returns the segment files, oldest first. */
-List<Path> segments() throws IOException {
+  List<Path> segments() throws IOException {
     List<Path> segments = new ArrayList<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "-*.log")) {
       files.forEach(segments::add);
     }
-segments.sort(Comparator.comparingLong(LogDirectory::number));
+    segments.sort(Comparator.comparingLong(LogDirectory::number));
     return segments;
   }
 

@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.store.atomix;
 
-import org.personalcontainers.manager.store.DocumentName;
-import org.personalcontainers.manager.store.StoredDocument;
 import io.atomix.raft.RaftServer;
 import io.atomix.raft.RaftServer.Role;
 import io.atomix.raft.cluster.RaftMember;
@@ -21,10 +19,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.store.StoredDocument;
 
 /** A running Raft member: the Atomix server and the components around it. */
 final class RaftNode
@@ -47,10 +47,10 @@ final class RaftNode
   private volatile boolean closed;
   private boolean promotionRequested;
 
-/** The documents of the previous run, until this member applies an entry . */
-private volatile Optional<SortedMap<DocumentName, StoredDocument>> exported = Optional.empty();
+  /** The documents of the previous run, until this member applies an entry . */
+  private volatile Optional<SortedMap<DocumentName, StoredDocument>> exported = Optional.empty();
 
-private boolean hasApplied;
+  private boolean hasApplied;
 
   private RaftNode(
       RaftSettings settings,
@@ -112,7 +112,9 @@ private boolean hasApplied;
       raft().setElectionTimeout(settings.timing().startupElectionTimeout());
     }
     dataDirectory.exporter().start();
-raft().getThreadContext().schedule(settings.timing().electionTimeout(), this::readExportIfLeaderless);
+    raft()
+        .getThreadContext()
+        .schedule(settings.timing().electionTimeout(), this::readExportIfLeaderless);
     CompletableFuture<?> ignored =
         new DiskRollbackCheck(raft(), dataDirectory, fatalHandler)
             .run(protocol, addressBook.others(settings.self()))
@@ -200,21 +202,21 @@ raft().getThreadContext().schedule(settings.timing().electionTimeout(), this::re
   }
 
   /**
- * A restarted member learns only from a leader which of its log entries are committed. Without
- * one, it serves the export, which contains only committed documents. Runs on the Raft thread.
- */
-private void readExportIfLeaderless() {
-  if (!hasApplied) {
-    exported = dataDirectory.exporter().readIfNewerThan(appliedIndex());
-    changes.notifyListeners();
+   * A restarted member learns only from a leader which of its log entries are committed. Without
+   * one, it serves the export, which contains only committed documents. Runs on the Raft thread.
+   */
+  private void readExportIfLeaderless() {
+    if (!hasApplied) {
+      exported = dataDirectory.exporter().readIfNewerThan(appliedIndex());
+      changes.notifyListeners();
+    }
   }
-}
 
-SortedMap<DocumentName, StoredDocument> documents() {
-  return exported.orElseGet(() -> state().documents().all());
-}
+  SortedMap<DocumentName, StoredDocument> documents() {
+    return exported.orElseGet(() -> state().documents().all());
+  }
 
-RollbackRecovery recovery() {
+  RollbackRecovery recovery() {
     return dataDirectory.recovery();
   }
 
@@ -357,8 +359,8 @@ RollbackRecovery recovery() {
 
   @Override
   public void onApplied(StoreStateMachine.Applied applied) {
-hasApplied = true;
-exported = Optional.empty();
+    hasApplied = true;
+    exported = Optional.empty();
     try {
       addressBook.persist(raft().getCluster(), applied);
       dataDirectory

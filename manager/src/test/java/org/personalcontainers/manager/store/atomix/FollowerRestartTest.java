@@ -1,27 +1,29 @@
 package org.personalcontainers.manager.store.atomix;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.personalcontainers.manager.store.Eventually.eventually;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
 import org.personalcontainers.manager.store.MemberId;
-import java.nio.file.Path;
 import org.personalcontainers.manager.store.RaftRole;
-import java.nio.charset.StandardCharsets;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.manager.store.StoredDocument;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import static org.personalcontainers.manager.store.Eventually.eventually;
-import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.io.UncheckedIOException;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** A follower of three members restarts after its files were changed. */
 class FollowerRestartTest {
   private static final MemberId MEMBER = TestRaftGroup.member(3);
@@ -33,14 +35,19 @@ class FollowerRestartTest {
 
   @BeforeEach
   void writeAndStopFollower() {
-    group = new TestRaftGroup(directory, 1, TestRaftGroup.SMALL_LIMITS, TestRaftGroup.NORMAL_ELECTIONS);
+    group =
+        new TestRaftGroup(directory, 1, TestRaftGroup.SMALL_LIMITS, TestRaftGroup.NORMAL_ELECTIONS);
     group.growTo(3);
     for (String content : List.of("first", "second", "third")) {
       eventually(content + " is committed", () -> tryWrite(content));
     }
     Path export = group.directory(MEMBER).resolve("export/~index.json");
     long revision = group.leader().get(NAME).orElseThrow().revision();
-    eventually("the follower has exported the document", () -> Files.exists(export) && text(export).replace(" ", "").contains("\"cluster\":" + revision));
+    eventually(
+        "the follower has exported the document",
+        () ->
+            Files.exists(export)
+                && text(export).replace(" ", "").contains("\"cluster\":" + revision));
     group.stop(MEMBER);
     segment = group.directory(MEMBER).resolve("log/log-1.log");
   }
@@ -48,7 +55,10 @@ class FollowerRestartTest {
   private boolean tryWrite(String content) {
     AtomixStore leader = group.leader();
     long revision = leader.get(NAME).map(StoredDocument::revision).orElse(DocumentWrite.ABSENT);
-    return leader.role() instanceof RaftRole.Leader(long term) && leader.commit(term, List.of(new DocumentWrite.Put(NAME, revision, DocumentContent.of(content)))) instanceof StoreResult.Committed;
+    return leader.role() instanceof RaftRole.Leader(long term)
+        && leader.commit(
+                term, List.of(new DocumentWrite.Put(NAME, revision, DocumentContent.of(content))))
+            instanceof StoreResult.Committed;
   }
 
   private static String text(Path file) {

@@ -205,11 +205,11 @@ final class TestRaftGroup implements AutoCloseable {
   }
 
   /** Stops a member cleanly, and keeps its export. */
-void stop(MemberId member) {
-  Optional.ofNullable(stores.remove(member)).orElseThrow().close();
-}
+  void stop(MemberId member) {
+    Optional.ofNullable(stores.remove(member)).orElseThrow().close();
+  }
 
-/** Stops a member like kill -9, between two tasks of its Raft thread. Unwritten data is lost. */
+  /** Stops a member like kill -9, between two tasks of its Raft thread. Unwritten data is lost. */
   void kill(MemberId member) {
     AtomixStore store = Optional.ofNullable(stores.remove(member)).orElseThrow();
     Path copy = directory.resolve("copy-" + ++copies);

@@ -1,0 +1,75 @@
+package org.personalcontainers.manager.health;
+
+import java.util.Optional;
+import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.ManagerHealth;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.status.RaftMemberWarnings;
+
+/** Reports managers that do not work although their node does, and damaged Raft logs. */
+final class ManagerHealthCheck implements HealthCheck {
+  private static final String DAMAGED = "/var/lib/personal-containers/manager/raft/damaged";
+
+  @Override
+  public void check(HealthInput input, FindingCollector findings) {
+    for (PlanResponse.Wait wait : input.status().waiting()) {
+      wait.node()
+          .filter(_ -> RaftMemberWarnings.matches(wait))
+          .filter(node -> !findings.explainsOutageOf(node))
+          .filter(node -> !findings.has(EventSubject.node(node), FindingCode.DISK_FULL))
+          .ifPresent(node -> reportUnreachable(node, wait.text(), input, findings));
+    }
+    for (ClusterStatus.Manager manager : input.status().managers()) {
+      if (isLogDamaged(manager.node(), input)) {
+        reportDamagedLog(manager.node(), input, findings);
+      }
+    }
+  }
+
+  private static void reportUnreachable(
+      NodeName node, String problem, HealthInput input, FindingCollector findings) {
+    boolean stalledLeader = input.status().leader().equals(Optional.of(node));
+    findings.add(
+        FindingCode.MANAGER_UNREACHABLE,
+        stalledLeader ? Severity.CRITICAL : Severity.WARNING,
+        EventSubject.node(node),
+        Character.toUpperCase(problem.charAt(0)) + problem.substring(1) + ".",
+        "Do not restart other nodes until this is fixed. To find the cause, run on %s: journalctl -u personal-containers-manager"
+            .formatted(node));
+  }
+
+  /** A manager that does not respond keeps its finding. */
+  private static boolean isLogDamaged(NodeName node, HealthInput input) {
+    return input
+        .manager(node)
+        .map(ManagerHealth::raftLogDamaged)
+        .orElseGet(
+            () ->
+                input.cluster().status(node).isPresent()
+                    && input.open().stream()
+                        .anyMatch(
+                            open ->
+                                open.code() == FindingCode.RAFT_LOG_DAMAGED
+                                    && open.subject().equals(EventSubject.node(node))));
+  }
+
+  private static void reportDamagedLog(
+      NodeName node, HealthInput input, FindingCollector findings) {
+    String recovery =
+        input.status().managers().size() > 1
+            ? "It gets the lost entries from the other managers automatically."
+            : "It is the only manager, so the latest changes may be lost.";
+    findings.add(
+        FindingCode.RAFT_LOG_DAMAGED,
+        Severity.WARNING,
+        EventSubject.node(node),
+        "The manager on %s found damage in its Raft log, so its disk may be failing. %s The damaged file is kept in %s."
+            .formatted(node, recovery, DAMAGED),
+        "Look for disk errors with journalctl -k. To clear this finding, run on %s: sudo rm -r %s"
+            .formatted(node, DAMAGED));
+  }
+}
