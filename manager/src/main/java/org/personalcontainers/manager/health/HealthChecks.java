@@ -19,7 +19,7 @@ final class HealthChecks {
           new NetworkHealthCheck(),
 
           // Nodes
-          new LeaderConnectionHealthCheck(),
+
           new NodeHealthCheck(),
 
           // Machines
@@ -30,6 +30,7 @@ final class HealthChecks {
           new HostConfigurationHealthCheck(),
 
           // Managers
+          new LeaderConnectionHealthCheck(),
           new ManagerHealthCheck(),
           new VersionHealthCheck(),
 

@@ -16,7 +16,8 @@ final class LeaderConnectionHealthCheck implements HealthCheck {
       return;
     }
     findings.markExplained(leader.get());
-    if (!findings.has(FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION)) {
+    if (!findings.has(FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION)
+        && !findings.has(EventSubject.node(input.self()), FindingCode.DISK_FULL)) {
       findings.add(
           FindingCode.MANAGER_UNREACHABLE,
           Severity.WARNING,

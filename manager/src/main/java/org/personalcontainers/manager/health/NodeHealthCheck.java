@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.health;
 
+import java.util.Optional;
 import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.FindingCode;
@@ -28,11 +29,11 @@ final class NodeHealthCheck implements HealthCheck {
             });
   }
 
-  /** The finding about quorum names the managers that are down. */
+  /** A leader that other managers still follow is not down. */
   private static boolean isExplained(NodeName node, HealthInput input, FindingCollector findings) {
     return findings.explainsOutageOf(node)
-        || (findings.has(FindingCode.QUORUM_LOST)
-            && input.status().managers().stream().anyMatch(manager -> manager.node().equals(node)));
+        || (input.status().leader().isEmpty()
+            && QuorumHealthCheck.leaderOfOthers(input).equals(Optional.of(node)));
   }
 
   /** A node that is not admitted has instructions of its own. */

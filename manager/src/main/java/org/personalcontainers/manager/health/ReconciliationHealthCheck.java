@@ -40,7 +40,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
 
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    if (findings.has(FindingCode.QUORUM_LOST)) {
+    if (input.status().leader().isEmpty()) {
       return;
     }
     Map<FindingKey, List<PlanResponse.Wait>> groups = new LinkedHashMap<>();
