@@ -15,7 +15,7 @@ final class LeaderConnectionHealthCheck implements HealthCheck {
     if (leader.isEmpty()) {
       return;
     }
-    findings.markExplained(leader.get());
+    findings.markOutageExplained(leader.get());
     if (!findings.has(FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION)
         && !findings.has(EventSubject.node(input.self()), FindingCode.DISK_FULL)) {
       findings.add(

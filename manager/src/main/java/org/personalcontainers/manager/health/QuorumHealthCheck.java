@@ -29,7 +29,7 @@ final class QuorumHealthCheck implements HealthCheck {
             .filter(manager -> !isResponding(input, manager))
             .map(ClusterStatus.Manager::node)
             .toList();
-    missing.forEach(findings::markExplained);
+    missing.forEach(findings::markOutageExplained);
     int responding = total - missing.size();
     int quorum = total / 2 + 1;
     String unreachable =
