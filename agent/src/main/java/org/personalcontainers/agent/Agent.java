@@ -89,6 +89,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
+import org.personalcontainers.gluster.host.StorageHealthProbe;
 import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
@@ -126,6 +127,7 @@ final class Agent implements AutoCloseable {
   private final FenceStore fenceStore;
   private final RevokedKeysFile revokedKeys;
   private final DockerEngine docker;
+  private final GlusterCliAdapter gluster;
   private final LinuxHost host;
   private final NetworkMonitor networkMonitor;
   private final StatusPoller poller;
@@ -149,7 +151,7 @@ final class Agent implements AutoCloseable {
             paths.dockerSocket(),
             new ProcessCommandRunner(List.of()),
             largeResponseLock);
-    GlusterDaemon gluster =
+    this.gluster =
         new GlusterCliAdapter(
             node, new ProcessCommandRunner(List.of()), FACT_CACHE_TTL, this::isRoutine);
     this.host =
@@ -361,7 +363,12 @@ final class Agent implements AutoCloseable {
 
     Supplier<Fact<NetworkHealth>> network = networkMonitor;
 
-    Supplier<Fact<StorageHealth>> storage = () -> Fact.unknown("not measured");
+    Supplier<Fact<StorageHealth>> storage =
+        new StorageHealthProbe(
+            paths.root(),
+            gluster,
+            () -> poller.latest().map(snapshot -> snapshot.observation().status()),
+            this::wake);
 
     return new HealthEndpoint(
         BuildVersion.NUMBER,

@@ -2,6 +2,7 @@ package org.personalcontainers.cli.volume;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
@@ -11,6 +12,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.health.FindingCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -33,7 +35,8 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
         "pcctl volume ls [--output FORMAT]",
         List.of(
             "Lists the volumes from cluster.yml, which every node mounts, and then the named",
-            "Docker volumes. A named volume exists on one node, and its service runs only there."),
+            "Docker volumes. A named volume exists on one node, and its service runs only there.",
+            "For the details of a finding, run: pcctl cluster status"),
         List.of("pcctl volume ls", "pcctl volume ls --output json"));
   }
 
@@ -45,7 +48,7 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
   @Override
   public List<TextTable> tables(VolumeList response) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NAME", "TYPE", "MOUNT", "STATUS", "HEAL"));
+    rows.add(List.of("NAME", "TYPE", "MOUNT", "STATUS", "HEAL", "FINDINGS"));
     for (VolumeList.Volume volume : response.volumes()) {
       String heals =
           volume
@@ -61,7 +64,12 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
                   .orElse("local (not replicated)"),
               volume.mount().value(),
               StateLabels.ofConstant(volume.state().name()),
-              heals));
+              heals,
+              volume.findings().isEmpty()
+                  ? "-"
+                  : volume.findings().stream()
+                      .map(FindingCode::name)
+                      .collect(Collectors.joining(", "))));
     }
     return response.named().isEmpty()
         ? List.of(new TextTable(rows))

@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -46,6 +47,7 @@ public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
    * @param replication the observed layout, or the layout in the spec; empty for a local volume
    * @param pendingHeals how many files are pending heal; empty if Gluster does not report the
    *     volume
+   * @param findings the codes of the health findings about the volume
    */
   public record Volume(
       VolumeName name,
@@ -54,10 +56,12 @@ public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
       State state,
       Optional<Fact<Integer>> pendingHeals,
       List<Brick> bricks,
-      List<NodeMount> mounts) {
+      List<NodeMount> mounts,
+      List<FindingCode> findings) {
     public Volume {
       bricks = List.copyOf(bricks);
       mounts = List.copyOf(mounts);
+      findings = List.copyOf(findings);
     }
   }
 
@@ -87,6 +91,8 @@ public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
     CREATED,
     ONLINE,
     OFFLINE,
+    /** Its contents were deleted. Its process can still be running. */
+    EMPTIED,
     UNKNOWN
   }
 

@@ -31,6 +31,7 @@ final class HealthDrill implements Drill {
               MachineFaults.ALL,
 
               // Volumes
+              StorageFaults.ALL
 
               // Services
 

@@ -205,8 +205,10 @@ record StatusEndpoints(
   }
 
   private VolumeList volumes(ApiRequest apiRequest) {
-    PlanningInput input = planningInput();
-    VolumeList shared = new VolumeView(input).all();
+    ClusterSnapshot snapshot = context.snapshot();
+    PlanningInput input = snapshot.input();
+    VolumeList shared =
+        new VolumeView(input, monitor().reportWithoutPolling(snapshot).findings()).all();
     return apiRequest.query(ApiParameters.NAMED_VOLUMES).orElse(false)
         ? new VolumeList(shared.volumes(), new NamedVolumeView(context).all(input))
         : shared;

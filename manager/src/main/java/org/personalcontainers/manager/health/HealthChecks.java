@@ -35,6 +35,9 @@ final class HealthChecks {
           new VersionHealthCheck(),
 
           // Volumes
+          new VolumeDataHealthCheck(),
+          new VolumeHealthCheck(),
+          new VolumeAdviceHealthCheck(),
 
           // Services and certificates
 

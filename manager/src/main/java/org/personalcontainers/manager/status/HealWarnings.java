@@ -64,12 +64,7 @@ final class HealWarnings {
   }
 
   private static PlanResponse.Wait healingWarning(VolumeName volume) {
-    return warning(
-        volume,
-        "files are being healed (pcctl volume ls shows how many); if healing does not finish, run:"
-            + " gluster volume heal "
-            + volume
-            + " info");
+    return warning(volume, "files are pending heal; for details, run: pcctl volume ls");
   }
 
   private static PlanResponse.Wait unknownCountWarning(VolumeName volume) {

@@ -2,9 +2,12 @@ package org.personalcontainers.manager.status;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.api.VolumeList.BrickState;
 import org.personalcontainers.core.api.VolumeList.MountState;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -21,7 +24,11 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
 
 /** Builds the API representation of the volumes. */
-public record VolumeView(PlanningInput input) {
+public record VolumeView(PlanningInput input, List<Finding> findings) {
+  public VolumeView(PlanningInput input) {
+    this(input, List.of());
+  }
+
   public VolumeList all() {
     return new VolumeList(
         input.spec().storage().volumes().values().stream().map(this::volume).toList(), List.of());
@@ -36,7 +43,12 @@ public record VolumeView(PlanningInput input) {
         state(volume, observed),
         observed.map(GlusterVolume::pendingHeals),
         observed.map(this::bricks).orElseGet(() -> recordedBricks(volume.name())),
-        mounts(volume));
+        mounts(volume),
+        findings.stream()
+            .filter(
+                finding -> finding.subject().equals(EventSubject.Kind.VOLUME.named(volume.name())))
+            .map(Finding::code)
+            .toList());
   }
 
   /** Describes the observed layout, or the layout in the spec if the volume is not observed. */
@@ -87,11 +99,22 @@ public record VolumeView(PlanningInput input) {
     return new VolumeList.Brick(
         node(brick.host()),
         brick.path(),
-        switch (brick.state()) {
-          case ONLINE -> BrickState.ONLINE;
-          case OFFLINE -> BrickState.OFFLINE;
-          case UNKNOWN -> BrickState.UNKNOWN;
-        });
+        isEmptied(brick)
+            ? BrickState.EMPTIED
+            : switch (brick.state()) {
+              case ONLINE -> BrickState.ONLINE;
+              case OFFLINE -> BrickState.OFFLINE;
+              case UNKNOWN -> BrickState.UNKNOWN;
+            });
+  }
+
+  /** The finding names each emptied brick as {@code NODE:PATH}. */
+  private boolean isEmptied(Brick brick) {
+    String name = " " + node(brick.host()) + ":" + brick.path() + " ";
+    return findings.stream()
+        .anyMatch(
+            finding ->
+                finding.code() == FindingCode.BRICK_EMPTIED && finding.message().contains(name));
   }
 
   private NodeName node(PeerId peer) {

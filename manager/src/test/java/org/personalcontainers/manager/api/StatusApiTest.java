@@ -153,8 +153,7 @@ class StatusApiTest {
     assertEquals(ClusterStatus.State.CONVERGED, status.state());
     assertEquals(List.of(), status.next());
     assertEquals(
-        "volume docker: files are being healed (pcctl volume ls shows how many); if healing does"
-            + " not finish, run: gluster volume heal docker info",
+        "volume docker: files are pending heal; for details, run: pcctl volume ls",
         status.waiting().getFirst().text());
   }
 

@@ -97,6 +97,10 @@ public final class GlusterCliAdapter implements GlusterDaemon {
         new LocalBrickStarter(inspector, restarter, BRICK_START_TIMEOUT, System::nanoTime);
   }
 
+  HealCounter healCounter() {
+    return inspector.healCounter();
+  }
+
   private DaemonResult runLocal(Supplier<DaemonResult> operation) {
     return lock.withLock(() -> inspector.invalidateAfter(operation), DaemonResult.Busy::new);
   }

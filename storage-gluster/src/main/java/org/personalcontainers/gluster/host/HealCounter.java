@@ -1,11 +1,13 @@
 package org.personalcontainers.gluster.host;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
+import org.personalcontainers.core.health.StorageHealth.SplitBrain;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.CachedFact;
 import org.personalcontainers.core.status.Fact;
@@ -28,6 +30,9 @@ final class HealCounter {
   /** A small backlog can be healed by then, and a failed query can succeed. */
   private static final Duration INDEX_TTL = Duration.ofMinutes(1);
 
+  /** The files are listed again earlier if their number changes. */
+  private static final Duration SPLIT_BRAIN_TTL = Duration.ofMinutes(5);
+
   /** If the index count is unknown, the backoff is this many times longer. */
   private static final int UNKNOWN_BACKOFF_FACTOR = 12;
 
@@ -38,6 +43,8 @@ final class HealCounter {
   private final LongSupplier nanos;
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
   private final Map<VolumeName, Backoff> backoffs = new ConcurrentHashMap<>();
+  private final Map<VolumeName, HealActivity> activities = new ConcurrentHashMap<>();
+  private final Map<VolumeName, CachedFact<SplitBrain>> splitBrains = new ConcurrentHashMap<>();
 
   /** The pause after an inspection that timed out. It lasts at least as long as that inspection. */
   private record Backoff(long since, long duration, CachedFact<Fact<Integer>> indexCount) {}
@@ -82,10 +89,50 @@ final class HealCounter {
   private Fact<Integer> inspectAll(VolumeName volume) {
     permits.acquireUninterruptibly();
     try {
-      return HealInfoParser.parseSummary(summary(volume));
+      GlusterReply summary = summary(volume);
+      summary
+          .toFact(HealInfoParser::parseActivity)
+          .ifKnown()
+          .ifPresent(activity -> remember(volume, activity));
+      return HealInfoParser.parseSummary(summary);
     } finally {
       permits.release();
     }
+  }
+
+  private void remember(VolumeName volume, HealActivity activity) {
+    if (activity.splitBrain() != activity(volume).splitBrain()) {
+      splitBrains.remove(volume);
+    }
+    activities.put(volume, activity);
+  }
+
+  /** Returns the details of the last successful inspection. Runs no command. */
+  HealActivity activity(VolumeName volume) {
+    return activities.getOrDefault(volume, HealActivity.NONE);
+  }
+
+  /** Lists the files in split-brain, if the last inspection counted any. Takes no Gluster lock. */
+  SplitBrain splitBrain(VolumeName volume) {
+    if (activity(volume).splitBrain() == 0) {
+      return SplitBrain.NONE;
+    }
+    return splitBrains
+        .computeIfAbsent(
+            volume,
+            _ -> new CachedFact<>(SPLIT_BRAIN_TTL, nanos, () -> Fact.known(listSplitBrain(volume))))
+        .get()
+        .ifKnown()
+        .orElseThrow();
+  }
+
+  private SplitBrain listSplitBrain(VolumeName volume) {
+    return gluster
+        .run(INDEX_TIMEOUT, "volume", "heal", volume.value(), "info", "split-brain", "--nolog")
+        .toFact(HealInfoParser::parseSplitBrain)
+        .ifKnown()
+        .filter(listed -> listed.files() > 0)
+        .orElseGet(() -> new SplitBrain(activity(volume).splitBrain(), List.of()));
   }
 
   private GlusterReply summary(VolumeName volume) {

@@ -3,11 +3,14 @@ package org.personalcontainers.gluster.host;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.personalcontainers.core.health.StorageHealth.SplitBrain;
 import org.personalcontainers.core.status.Fact;
 
 /** Parses the number of files pending heal from Gluster's output. */
 final class HealInfoParser {
   private static final String CONNECTED = "Connected";
+  private static final int MAX_PATHS = 3;
   private static final Pattern ENTRY_COUNT =
       Pattern.compile("(?m)^Number of entries: ([0-9]{1,9})$");
 
@@ -33,6 +36,37 @@ final class HealInfoParser {
       return Fact.unknown(describeMissing(bricks));
     }
     return Fact.known(max);
+  }
+
+  /** Parses the details of {@code volume heal info summary}. */
+  static HealActivity parseActivity(XmlElement output) {
+    List<XmlElement> bricks =
+        output.at("healInfo", "bricks").all("brick").stream()
+            .filter(HealInfoParser::hasResponded)
+            .toList();
+    return new HealActivity(
+        bricks.stream()
+            .mapToInt(brick -> brick.number("numberOfEntriesInSplitBrain"))
+            .max()
+            .orElse(0),
+        bricks.stream().anyMatch(brick -> brick.number("numberOfEntriesPossiblyHealing") > 0));
+  }
+
+  /** Parses {@code volume heal info split-brain}, in which several bricks list each file. */
+  static SplitBrain parseSplitBrain(XmlElement output) {
+    List<String> paths =
+        output.at("healInfo", "bricks").all("brick").stream()
+            .flatMap(brick -> brick.all("file").stream())
+            .collect(
+                Collectors.toMap(
+                    file -> file.attributes().getOrDefault("gfid", file.text()),
+                    XmlElement::text,
+                    (first, second) -> first.startsWith("/") ? first : second))
+            .values()
+            .stream()
+            .sorted()
+            .toList();
+    return new SplitBrain(paths.size(), paths.stream().limit(MAX_PATHS).toList());
   }
 
   /**

@@ -280,6 +280,10 @@ final class VolumeInspector {
     return healCounter.count(info.name());
   }
 
+  HealCounter healCounter() {
+    return healCounter;
+  }
+
   /** Returns true if few enough files are pending for Gluster to list them all. */
   boolean canListPendingFiles(VolumeName volume) {
     return healCounter.canInspectAll(volume);

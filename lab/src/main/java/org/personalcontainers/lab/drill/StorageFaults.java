@@ -1,0 +1,148 @@
+package org.personalcontainers.lab.drill;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.lab.real.RealNode;
+
+/** The faults of the volume "docker". The repairs are those of the troubleshooting guide. */
+final class StorageFaults {
+  static final List<HealthFault> ALL =
+      List.of(
+          new SplitBrain(),
+          new EmptiedBrick("brick-emptied", "./* .glusterfs", ".glusterfs directory"),
+          new EmptiedBrick("brick-files-deleted", "./*", "\"/health-drill\""));
+
+  private static final EventSubject VOLUME = EventSubject.Kind.VOLUME.named("docker");
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private StorageFaults() {}
+
+  /** Returns the bricks in Gluster's order, each as {@code NODE:PATH}. */
+  private static List<String> bricks(DrillContext context) {
+    return context
+        .anyRunningNode()
+        .shell("gluster volume info docker | sed -n 's/^Brick[0-9]*: //p'")
+        .lines()
+        .toList();
+  }
+
+  private static RealNode node(DrillContext context, String brick) {
+    return context.node(brick.substring(0, brick.indexOf(':')));
+  }
+
+  private static String path(String brick) {
+    return brick.substring(brick.indexOf(':') + 1);
+  }
+
+  /** Client quorum prevents a split-brain, so the fault writes what Gluster would leave on disk. */
+  private static final class SplitBrain implements HealthFault {
+    private static final String FILE = "/config/health-drill.txt";
+
+    /** Changes one copy, marks the others as outdated, and adds the file to the heal index. */
+    private static final String DIVERGE =
+        """
+        set -e
+        file=$1$2
+        hostname >> "$file"
+        for client in 0 1 2; do
+          [ $client = "$3" ] || setfattr -n trusted.afr.docker-client-$client -v 0x000000010000000000000000 "$file"
+        done
+        gfid=$(getfattr --absolute-names -e hex -n trusted.gfid "$file" |
+          sed -nE 's/.*=0x(.{8})(.{4})(.{4})(.{4})(.{12})/\\1-\\2-\\3-\\4-\\5/p')
+        touch "$1/.glusterfs/indices/xattrop/$gfid"
+        """;
+
+    @Override
+    public String name() {
+      return "split-brain";
+    }
+
+    @Override
+    public Expectation inject(DrillContext context) {
+      context
+          .anyRunningNode()
+          .shell("echo original > /opt/docker" + FILE + " && sync -f /opt/docker");
+      List<String> bricks = bricks(context);
+      // A heal would resolve the conflict while only some of the copies have changed.
+      List<RealNode> nodes = bricks.stream().map(brick -> node(context, brick)).toList();
+      try {
+        nodes.forEach(node -> node.shell("kill -STOP $(cat /run/gluster/shd/docker/*.pid)"));
+        for (int i = 0; i < bricks.size(); i++) {
+          nodes.get(i).output("sh", "-c", DIVERGE, "sh", path(bricks.get(i)), FILE, "" + i);
+        }
+      } finally {
+        nodes.forEach(node -> node.shell("kill -CONT $(cat /run/gluster/shd/docker/*.pid)"));
+      }
+      return new Expectation(
+          FindingCode.VOLUME_SPLIT_BRAIN, VOLUME, context.anyRunningNode(), "1 file", FILE);
+    }
+
+    @Override
+    public void repair(DrillContext context, Optional<Finding> finding) {
+      String source = bricks(context).getFirst();
+      RealNode node = context.anyRunningNode();
+      node.shell("gluster volume heal docker split-brain source-brick " + source + " " + FILE);
+      context.check(
+          node.output("cat", "/opt/docker" + FILE).contains(node(context, source).name().value()),
+          "the copy of the chosen brick was not kept");
+      node.output("rm", "/opt/docker" + FILE);
+    }
+  }
+
+  /**
+   * Deletes files directly in a brick directory.
+   *
+   * @param deleted the arguments of {@code rm} in the brick directory
+   */
+  private record EmptiedBrick(String name, String deleted, String phrase) implements HealthFault {
+    private static final String FILE = "/health-drill/file";
+
+    @Override
+    public void prepare(DrillContext context) {
+      context
+          .anyRunningNode()
+          .shell("mkdir -p /opt/docker/health-drill && echo kept > /opt/docker" + FILE);
+    }
+
+    @Override
+    public Expectation inject(DrillContext context) {
+      String brick = bricks(context).getLast();
+      node(context, brick).shell("cd " + path(brick) + " && rm -rf " + deleted);
+      return new Expectation(
+          FindingCode.BRICK_EMPTIED, VOLUME, context.anyRunningNode(), brick, phrase);
+    }
+
+    @Override
+    public void repair(DrillContext context, Optional<Finding> finding) {
+      String brick = bricks(context).getLast();
+      RealNode node = node(context, brick);
+      String move = "mv %1$s %1$s.old".formatted(path(brick));
+      node.shell(move);
+      context.await(TIMEOUT, "an approval for the replacement", () -> approve(node));
+      context.await(
+          TIMEOUT,
+          "the new brick to be refilled",
+          () -> node.run("grep", "kept", path(bricks(context).getLast()) + FILE).exitCode() == 0);
+      node.shell("rm -r " + path(brick) + ".old /opt/docker/health-drill");
+      context.check(
+          finding.stream().allMatch(found -> found.remedy().contains(move)),
+          "the remedy does not contain: " + move);
+    }
+
+    private static boolean approve(RealNode node) {
+      String json = node.output("pcctl", "cluster", "approvals", "--output", "json");
+      List<ApprovalList.Approval> approvals =
+          JsonCodec.of(ApprovalList.class).read(json.getBytes(StandardCharsets.UTF_8)).approvals();
+      approvals.forEach(
+          approval -> node.output("pcctl", "cluster", "approve", approval.id().value(), "--yes"));
+      return !approvals.isEmpty();
+    }
+  }
+}

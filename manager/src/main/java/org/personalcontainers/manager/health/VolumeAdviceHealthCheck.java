@@ -1,0 +1,46 @@
+package org.personalcontainers.manager.health;
+
+import java.util.List;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+
+/** Gives advice on volumes that work, but put data at risk. */
+final class VolumeAdviceHealthCheck implements HealthCheck {
+  private static final int NODES_FOR_REPLICATION = 3;
+
+  @Override
+  public void check(HealthInput input, FindingCollector findings) {
+    int nodes = input.cluster().spec().nodes().size();
+    for (VolumeState volume : VolumeState.all(input)) {
+      if (nodes >= NODES_FOR_REPLICATION && (volume.isLocal() || volume.bricks().size() == 1)) {
+        findings.add(
+            FindingCode.VOLUME_NOT_REPLICATED,
+            Severity.INFO,
+            volume.subject(),
+            ("Volume \"%s\" is not replicated, although the cluster has %d nodes. Each file exists"
+                    + " on only one node.")
+                .formatted(volume.name(), nodes),
+            "A volume cannot be converted yet. To add a replicated one, set storage.driver to"
+                + " gluster and add a volume with: pcctl cluster edit");
+      }
+      List<String> databases =
+          volume
+              .brickHealth()
+              .flatMap(brick -> brick.databases().stream())
+              .distinct()
+              .sorted()
+              .map(path -> volume.spec().mount() + path)
+              .toList();
+      if (!databases.isEmpty()) {
+        findings.add(
+            FindingCode.DATABASE_ON_SHARED_VOLUME,
+            Severity.INFO,
+            volume.subject(),
+            ("Shared volume \"%s\" contains SQLite or PostgreSQL data: %s. Databases are slow on"
+                    + " GlusterFS and can be corrupted.")
+                .formatted(volume.name(), VolumeState.describePaths(databases, databases.size())),
+            "Stop the service, move its data to a named volume, and deploy it again.");
+      }
+    }
+  }
+}

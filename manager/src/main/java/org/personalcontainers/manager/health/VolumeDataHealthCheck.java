@@ -1,0 +1,114 @@
+package org.personalcontainers.manager.health;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.health.StorageHealth;
+import org.personalcontainers.core.health.StorageHealth.BrickHealth;
+import org.personalcontainers.core.health.StorageHealth.SplitBrain;
+import org.personalcontainers.core.ledger.BrickLocation;
+
+/** Reports damage that Gluster does not heal by itself: split-brain and emptied bricks. */
+final class VolumeDataHealthCheck implements HealthCheck {
+  @Override
+  public void check(HealthInput input, FindingCollector findings) {
+    for (VolumeState volume : VolumeState.all(input)) {
+      checkEmptiedBricks(volume, findings);
+      volume
+          .brickHealth()
+          .map(BrickHealth::splitBrain)
+          .filter(splitBrain -> splitBrain.files() > 0)
+          .max(Comparator.comparingInt(SplitBrain::files))
+          .ifPresent(splitBrain -> addSplitBrain(volume, splitBrain, findings));
+    }
+  }
+
+  private static void addSplitBrain(
+      VolumeState volume, SplitBrain splitBrain, FindingCollector findings) {
+    String paths =
+        splitBrain.firstPaths().isEmpty()
+            ? ""
+            : ": " + VolumeState.describePaths(splitBrain.firstPaths(), splitBrain.files());
+    findings.add(
+        FindingCode.VOLUME_SPLIT_BRAIN,
+        Severity.CRITICAL,
+        volume.subject(),
+        ("Volume \"%s\" has %s in split-brain%s. The bricks have conflicting copies, which Gluster"
+                + " cannot heal and applications cannot open.")
+            .formatted(volume.name(), VolumeState.files(splitBrain.files()), paths),
+        ("Compare the copies in the brick directories, which pcctl volume status lists.\n"
+                + "To keep one and overwrite the others, run as root on a node: gluster volume heal"
+                + " %s split-brain source-brick NODE:BRICK FILE")
+            .formatted(volume.name()));
+  }
+
+  private static void checkEmptiedBricks(VolumeState volume, FindingCollector findings) {
+    List<BrickLocation> emptied = new ArrayList<>();
+    List<String> sentences = new ArrayList<>();
+    for (BrickLocation brick : volume.bricks()) {
+      Optional<String> loss = describeLoss(volume, brick);
+      if (loss.isPresent()) {
+        emptied.add(brick);
+        sentences.add(
+            "Brick %s:%s of volume \"%s\" has lost its contents: %s."
+                .formatted(brick.node(), brick.path(), volume.name(), loss.get()));
+      }
+    }
+    if (!emptied.isEmpty()) {
+      findings.add(
+          FindingCode.BRICK_EMPTIED,
+          Severity.CRITICAL,
+          volume.subject(),
+          String.join(" ", sentences) + " Gluster does not restore them by itself.",
+          remedy(volume, emptied));
+    }
+  }
+
+  private static Optional<String> describeLoss(VolumeState volume, BrickLocation brick) {
+    if (volume.health(brick).filter(BrickHealth::metadataMissing).isPresent()) {
+      return Optional.of("its .glusterfs directory was deleted");
+    }
+    List<String> missing = missingEntries(volume, brick);
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "it lacks %s, which the other bricks have"
+                .formatted(VolumeState.describePaths(missing, missing.size())));
+  }
+
+  /**
+   * Returns the top-level entries that only this brick lacks, if no heal is pending. Gluster
+   * restores a deleted directory when a client looks it up, so only the others remain missing.
+   */
+  private static List<String> missingEntries(VolumeState volume, BrickLocation brick) {
+    List<List<String>> listings = new ArrayList<>();
+    for (BrickLocation location : volume.bricks()) {
+      volume.health(location).flatMap(BrickHealth::rootEntries).ifPresent(listings::add);
+    }
+    if (listings.size() < Math.max(2, volume.bricks().size()) || volume.backlog() > 0) {
+      return List.of();
+    }
+    List<String> own = listings.remove(volume.bricks().indexOf(brick));
+    boolean complete = own.size() < StorageHealth.MAX_ROOT_ENTRIES;
+    return listings.getFirst().stream()
+        .filter(name -> !own.contains(name) && (complete || name.compareTo(own.getLast()) < 0))
+        .filter(name -> listings.stream().allMatch(other -> other.contains(name)))
+        .map(name -> "/" + name)
+        .toList();
+  }
+
+  /** A brick is replaced only while the others form a majority. */
+  private static String remedy(VolumeState volume, List<BrickLocation> emptied) {
+    if (emptied.size() > 1 || volume.bricks().size() == 1) {
+      return "Too few bricks are intact to replace one. Copy the remaining files out of the brick"
+          + " directories, and restore them or a backup to a new volume.";
+    }
+    BrickLocation brick = emptied.getFirst();
+    return ("To refill it from the other bricks, run as root on %s: mv %s %s.old\n"
+            + "Then approve its replacement, which appears in: pcctl cluster approvals")
+        .formatted(brick.node(), brick.path(), brick.path());
+  }
+}
