@@ -31,7 +31,7 @@ final class HealthDrill implements Drill {
               MachineFaults.ALL,
 
               // Volumes
-              StorageFaults.ALL
+              StorageFaults.ALL,
 
               // Services
 
