@@ -130,6 +130,7 @@ final class Agent implements AutoCloseable {
   private final GlusterCliAdapter gluster;
   private final LinuxHost host;
   private final NetworkMonitor networkMonitor;
+  private final DockerEventWatcher events;
   private final StatusPoller poller;
   private final UploadEndpoint uploads;
   private final MountMaintenanceLoop mountMaintenance;
@@ -166,9 +167,11 @@ final class Agent implements AutoCloseable {
     this.uploads = new UploadEndpoint(paths.root(), host::mounts);
     this.recorder = new StepRecorder(log);
     this.jobs = createScheduler(gluster, host);
+    this.events = new DockerEventWatcher(paths.dockerSocket(), this::wake);
+    StatusCollector collector = new StatusCollector(node, docker, gluster, host, EXECUTOR);
     this.poller =
         new StatusPoller(
-            new StatusCollector(node, docker, gluster, host, EXECUTOR),
+            () -> events.withUnhealthyContainers(collector.get()),
             jobs::running,
             new HostConfigFingerprint(paths.root()),
             StatusPoller.PollTiming.DEFAULT);
@@ -244,7 +247,7 @@ final class Agent implements AutoCloseable {
     RefusalLog.PROCESS.logTo(log);
     Agent agent = new Agent(paths, log, restart);
     Thread.ofVirtual().name("status-poller").start(agent.poller::run);
-    Thread.ofVirtual().name("docker-events").start(agent.eventWatcher()::run);
+    Thread.ofVirtual().name("docker-events").start(agent.events::run);
     Thread.ofVirtual().name("task-count-watcher").start(agent.taskCountWatcher()::run);
     Thread.ofVirtual().name("pause-detector").start(agent::runPauseDetector);
     Thread.ofVirtual().name("join-service").start(agent.joinService::run);
@@ -263,10 +266,6 @@ final class Agent implements AutoCloseable {
         paths.dockerSocket(),
         PrometheusFiles.ManagerNodes.overTls(joinService::swarmManagers, joinService::tls),
         InstantSource.system());
-  }
-
-  private DockerEventWatcher eventWatcher() {
-    return new DockerEventWatcher(paths.dockerSocket(), poller::wake);
   }
 
   private TaskCountWatcher taskCountWatcher() {

@@ -1,35 +1,69 @@
 package org.personalcontainers.agent.docker;
 
 import com.github.dockerjava.api.model.Event;
+import com.github.dockerjava.api.model.EventActor;
 import com.github.dockerjava.api.model.EventType;
 import java.io.Closeable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.personalcontainers.core.status.NodeStatus;
 
 /**
- * Wakes the status poller on each Docker event. The content of events is ignored, because the next
- * observation shows what changed. Events are lost while the daemon is down, so callers must not
- * rely on them.
+ * Wakes the status poller on each Docker event. The next observation shows what changed, except for
+ * failed health checks, which this class remembers. Events are lost while the daemon is down, so
+ * callers must not rely on them.
  */
 public final class DockerEventWatcher {
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(15);
 
-  /**
-   * Subscribes to node, network, service and daemon events. Container events are excluded, because
-   * health checks produce them constantly.
-   */
   private static final List<EventType> TYPES =
-      List.of(EventType.NODE, EventType.NETWORK, EventType.SERVICE, EventType.DAEMON);
+      List.of(
+          EventType.NODE,
+          EventType.NETWORK,
+          EventType.SERVICE,
+          EventType.DAEMON,
+          EventType.CONTAINER);
+
+  /** Excludes the exec events of containers, because health checks produce them constantly. */
+  private static final List<String> ACTIONS =
+      List.of(
+          "create",
+          "update",
+          "remove",
+          "destroy",
+          "connect",
+          "disconnect",
+          "reload",
+          "health_status");
+
+  private static final int MAX_UNHEALTHY_CONTAINERS = 32;
 
   private final DockerApiClient api;
   private final Runnable wake;
+  private final List<String> unhealthy = new ArrayList<>();
 
   public DockerEventWatcher(Path socket, Runnable wake) {
     this.api = new DockerApiClient(socket, MAX_BACKOFF);
     this.wake = wake;
+  }
+
+  /** Adds the last containers that failed their health check. */
+  public synchronized NodeStatus withUnhealthyContainers(NodeStatus status) {
+    return status.toBuilder()
+        .unhealthyContainers(Optional.of(List.copyOf(unhealthy)).filter(ids -> !ids.isEmpty()))
+        .build();
+  }
+
+  private synchronized void addUnhealthy(String container) {
+    unhealthy.add(container);
+    if (unhealthy.size() > MAX_UNHEALTHY_CONTAINERS) {
+      unhealthy.removeFirst();
+    }
   }
 
   /** Runs until the thread is interrupted. */
@@ -54,6 +88,7 @@ public final class DockerEventWatcher {
       api.streaming("")
           .eventsCmd()
           .withEventTypeFilter(TYPES.toArray(EventType[]::new))
+          .withEventFilter(ACTIONS.toArray(String[]::new))
           .exec(subscription);
       subscription.ended.await();
       wake.run();
@@ -79,7 +114,14 @@ public final class DockerEventWatcher {
 
     @Override
     public void onNext(Event event) {
-      wake.run();
+      if (event.getType() != EventType.CONTAINER) {
+        wake.run();
+      } else if ("health_status: unhealthy".equals(event.getAction())) {
+        Optional.ofNullable(event.getActor())
+            .map(EventActor::getId)
+            .ifPresent(DockerEventWatcher.this::addUnhealthy);
+        wake.run();
+      }
     }
 
     @Override

@@ -2,15 +2,19 @@ package org.personalcontainers.agent.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ServiceName;
@@ -37,6 +41,9 @@ final class StackInspector {
   private final DockerApiClient api;
   private final Duration timeout;
   private final Function<String, Optional<RegistryResponse>> registryResults;
+
+  /** The IDs of services whose tasks exited recently. Between two crashes they look healthy. */
+  private final Set<String> unstable = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates an inspector.
@@ -82,8 +89,16 @@ final class StackInspector {
   /** Checks unhealthy services first, because there may not be time for all. */
   private List<SwarmStackService> withTaskDetails(
       List<SwarmStackService> services, JsonNode nodes, long deadline) {
+    Set<String> watched =
+        services.stream()
+            .map(SwarmStackService::id)
+            .filter(unstable::contains)
+            .collect(Collectors.toSet());
+    unstable.retainAll(watched);
     Predicate<SwarmStackService> needsTasks =
-        isAnyNodeNotReady(nodes) ? service -> true : StackInspector::mayBeMiscounted;
+        isAnyNodeNotReady(nodes)
+            ? service -> true
+            : service -> mayBeMiscounted(service) || watched.contains(service.id());
     return Stream.concat(
             services.stream().filter(needsTasks.negate()),
             services.stream()
@@ -126,10 +141,25 @@ final class StackInspector {
         : new DockerApiResponse.NoResponse("the observation timed out");
   }
 
-  private static SwarmStackService withTaskDetails(
+  private SwarmStackService withTaskDetails(
       SwarmStackService service, TaskSlots slots, TaskErrors errors) {
     SwarmStackService counted = slots.recount(service);
-    return counted.status().isHealthy() ? counted : counted.with(errors.latestError(service));
+    Instant now = Instant.now();
+    if (slots.hasRecentExit(service, now)) {
+      unstable.add(service.id());
+    } else {
+      unstable.remove(service.id());
+    }
+    boolean isCrashLoop = slots.isCrashLooping(service, now);
+    boolean hasFailed = isCrashLoop || !counted.status().isHealthy();
+    boolean hasCompleted =
+        !service.isGlobal() && counted.status().desired() < service.status().desired();
+    return hasFailed || hasCompleted
+        ? counted.with(
+            errors.latestError(service).filter(_ -> hasFailed),
+            Optional.of(new ServiceStatus.Exit(errors.failedContainer(service), isCrashLoop))
+                .filter(exit -> isCrashLoop || exit.container().isPresent()))
+        : counted;
   }
 
   private static SortedMap<StackName, StackStatus> byStack(List<SwarmStackService> services) {

@@ -3,6 +3,8 @@ package org.personalcontainers.agent.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +70,17 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
         SwarmNodeMapper.version(service),
         Optional.of(spec.path("Mode").path("Replicated").path("Replicas"))
             .filter(JsonNode::isNumber)
-            .map(SwarmStackService::nonNegative));
+            .map(SwarmStackService::nonNegative),
+        time(service.at("/UpdateStatus/StartedAt")),
+        Optional.empty());
+  }
+
+  static Optional<Instant> time(JsonNode text) {
+    try {
+      return text.isTextual() ? Optional.of(Instant.parse(text.asText())) : Optional.empty();
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
   }
 
   static String withoutDigest(String image) {
@@ -209,8 +221,13 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
     return json.path("UpdateStatus").path("Message").asText();
   }
 
-  SwarmStackService with(Optional<String> error) {
-    return with(status.toBuilder().error(error).build());
+  /** Returns when swarm finished the last update or rollback. */
+  Optional<Instant> updateEnd() {
+    return time(json.at("/UpdateStatus/CompletedAt"));
+  }
+
+  SwarmStackService with(Optional<String> error, Optional<ServiceStatus.Exit> lastExit) {
+    return with(status.toBuilder().error(error).lastExit(lastExit).build());
   }
 
   SwarmStackService with(int desired, int running, Rollout rollout) {

@@ -1,7 +1,6 @@
 package org.personalcontainers.agent.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 
 /** Extracts from {@code GET /tasks} why the tasks of a service exited or could not start. */
@@ -45,15 +45,24 @@ final class TaskErrors {
 
   /** Returns the most relevant error as one line. */
   Optional<String> latestError(SwarmStackService service) {
+    return latestFailure(service).map(this::describe).or(() -> updateMessage(service));
+  }
+
+  /** Returns the ID of the container that {@link #latestError} is about. */
+  Optional<String> failedContainer(SwarmStackService service) {
+    return latestFailure(service)
+        .map(task -> task.at("/Status/ContainerStatus/ContainerID").asText())
+        .filter(id -> !id.isEmpty());
+  }
+
+  private Optional<JsonNode> latestFailure(SwarmStackService service) {
     List<JsonNode> tasks = byService.getOrDefault(service.id(), List.of());
     Instant cutoff = newest(tasks).minus(RECENT_WINDOW);
     return tasks.stream()
         .filter(task -> isFailure(task, service.isJob()))
         .filter(task -> isRelevant(task, service))
         .filter(task -> !time(task).isBefore(cutoff))
-        .max(Comparator.comparing(TaskErrors::hasRun).thenComparing(TaskErrors::time))
-        .map(this::describe)
-        .or(() -> updateMessage(service));
+        .max(Comparator.comparing(TaskErrors::hasRun).thenComparing(TaskErrors::time));
   }
 
   /** Returns the error of one task as one line. */
@@ -76,12 +85,9 @@ final class TaskErrors {
         .orElse(Instant.EPOCH);
   }
 
-  private static Instant time(JsonNode task) {
-    try {
-      return Instant.parse(task.path("Status").path("Timestamp").asText());
-    } catch (DateTimeException e) {
-      return Instant.EPOCH;
-    }
+  /** Returns when the task entered its state. */
+  static Instant time(JsonNode task) {
+    return SwarmStackService.time(task.at("/Status/Timestamp")).orElse(Instant.EPOCH);
   }
 
   /**
@@ -99,13 +105,14 @@ final class TaskErrors {
   }
 
   /**
-   * After a rollback, the tasks of the reverted spec are relevant. Otherwise only tasks of the
-   * current spec are, because the last change may have fixed older failures.
+   * After a rollback, the tasks of the reverted spec and later failures are relevant. Otherwise
+   * only tasks of the current spec are, because the last change may have fixed older failures.
    */
   private static boolean isRelevant(JsonNode task, SwarmStackService service) {
     boolean hasCurrentSpec =
         task.path("Spec").path("ContainerSpec").equals(service.containerSpec());
-    return isRollback(service.status().rollout()) != hasCurrentSpec;
+    return isRollback(service.status().rollout()) != hasCurrentSpec
+        || (hasCurrentSpec && service.updateEnd().filter(time(task)::isAfter).isPresent());
   }
 
   private static boolean isRollback(Rollout rollout) {
@@ -154,7 +161,7 @@ final class TaskErrors {
     }
     Matcher matcher = EXIT.matcher(error);
     String simplified = matcher.find() ? matcher.replaceFirst("exited with code $1") : error;
-    return simplified.replace(UNHEALTHY, "health check failed");
+    return simplified.replace(UNHEALTHY, ServiceStatus.HEALTH_CHECK_ERROR);
   }
 
   private static String truncate(String text, String suffix) {

@@ -1,7 +1,11 @@
 package org.personalcontainers.agent.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +24,14 @@ final class TaskSlots {
    * The desired states of a task that should run now, or as soon as its predecessor has stopped.
    */
   private static final Set<String> ACTIVE_STATES = Set.of("running", "ready");
+
+  /** Swarm stores four old tasks for each slot by default. */
+  private static final int CRASH_LOOP_EXITS = 3;
+
+  /** A task that lasts longer, including its restart delay, is not part of a crash loop. */
+  private static final Duration CRASH_LOOP_LIFETIME = Duration.ofMinutes(5);
+
+  private static final Duration CRASH_LOOP_MARGIN = Duration.ofSeconds(20);
 
   private final JsonNode tasks;
 
@@ -53,6 +65,50 @@ final class TaskSlots {
         rollout(service.status().rollout(), isRolledBack));
   }
 
+  /**
+   * Returns whether the last tasks of a slot all exited early. The loop has ended when the next
+   * task has lasted more than twice as long.
+   */
+  boolean isCrashLooping(SwarmStackService service, Instant now) {
+    return tasksOf(service).stream()
+        .filter(task -> hasCurrentSpec(service, task))
+        .collect(Collectors.groupingBy(TaskSlots::slot))
+        .values()
+        .stream()
+        .anyMatch(
+            slot -> slot.stream().anyMatch(TaskSlots::isActive) && isCrashLoop(service, slot, now));
+  }
+
+  private static boolean isCrashLoop(SwarmStackService service, List<JsonNode> slot, Instant now) {
+    List<JsonNode> exits =
+        slot.stream()
+            .filter(task -> hasState(task, "failed") || (isComplete(task) && !service.isJob()))
+            .sorted(Comparator.comparing(TaskErrors::time).reversed())
+            .limit(CRASH_LOOP_EXITS)
+            .toList();
+    if (exits.size() < CRASH_LOOP_EXITS) {
+      return false;
+    }
+    Duration longest = Collections.max(exits.stream().map(TaskSlots::lifetime).toList());
+    Instant end =
+        TaskErrors.time(exits.getFirst()).plus(longest.multipliedBy(2)).plus(CRASH_LOOP_MARGIN);
+    return longest.compareTo(CRASH_LOOP_LIFETIME) < 0 && now.isBefore(end);
+  }
+
+  private static Duration lifetime(JsonNode task) {
+    return Duration.between(
+        SwarmStackService.time(task.path("CreatedAt")).orElse(Instant.EPOCH),
+        TaskErrors.time(task));
+  }
+
+  /** Returns whether a task exited so recently that it can be the start of a crash loop. */
+  boolean hasRecentExit(SwarmStackService service, Instant now) {
+    Instant cutoff = now.minus(CRASH_LOOP_LIFETIME.multipliedBy(2));
+    return tasksOf(service).stream()
+        .filter(task -> hasState(task, "failed") || isComplete(task))
+        .anyMatch(task -> TaskErrors.time(task).isAfter(cutoff));
+  }
+
   private List<JsonNode> tasksOf(SwarmStackService service) {
     List<JsonNode> serviceTasks = new ArrayList<>();
     for (JsonNode task : tasks) {
@@ -82,19 +138,27 @@ final class TaskSlots {
   }
 
   private static boolean isComplete(JsonNode task) {
-    return task.path("Status").path("State").asText().equals("complete");
+    return hasState(task, "complete");
+  }
+
+  private static boolean hasState(JsonNode task, String state) {
+    return task.path("Status").path("State").asText().equals(state);
   }
 
   /** Tasks of a global service have no slot number, so the node ID is used. */
+  private static String slot(JsonNode task) {
+    return task.has("Slot") ? task.path("Slot").asText() : task.path("NodeID").asText();
+  }
+
   private static Set<String> slots(List<JsonNode> tasks, Predicate<JsonNode> filter) {
     return tasks.stream()
         .filter(filter)
-        .map(task -> task.has("Slot") ? task.path("Slot").asText() : task.path("NodeID").asText())
+        .map(TaskSlots::slot)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static boolean isRunning(JsonNode task) {
-    return task.path("Status").path("State").asText().equals("running");
+    return hasState(task, "running");
   }
 
   private static boolean hasCurrentSpec(SwarmStackService service, JsonNode task) {

@@ -95,6 +95,7 @@ final class CrashLoopFilter {
         .running(0)
         .rollout(Rollout.STEADY)
         .error(Optional.empty())
+        .lastExit(Optional.empty())
         .build();
   }
 }

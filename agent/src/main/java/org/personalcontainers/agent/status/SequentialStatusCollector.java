@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.status;
 
+import java.util.Optional;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
@@ -36,6 +37,7 @@ public final class SequentialStatusCollector {
         gluster.volumes(),
         host.bricks(),
         host.mounts(),
-        docker.version());
+        docker.version(),
+        Optional.empty());
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.agent.status;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -87,6 +88,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
         volumesResult.get(),
         bricksResult.get(),
         mountsResult.get(),
-        docker.version());
+        docker.version(),
+        Optional.empty());
   }
 }

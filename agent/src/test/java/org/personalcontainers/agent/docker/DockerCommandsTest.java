@@ -2,6 +2,7 @@ package org.personalcontainers.agent.docker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,8 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.NodeStatus;
 
 /** Tests the requests of docker-java's typed commands, and how their failures are classified. */
 @Timeout(120)
@@ -110,17 +114,27 @@ class DockerCommandsTest {
   }
 
   @Test
-  void wakesOnConnectionAndOnEachEvent() throws InterruptedException {
-    String filters = "{\"type\":[\"node\",\"network\",\"service\",\"daemon\"]}";
+  void wakesOnEventsAndRemembersUnhealthyContainers() throws InterruptedException {
+    String filters =
+        """
+        {"type":["node","network","service","daemon","container"],\
+        "event":["create","update","remove","destroy","connect","disconnect","reload","health_status"]}\
+        """;
     String request = "GET /events?filters=" + URLEncoder.encode(filters, StandardCharsets.UTF_8);
     String event =
         """
         {"Type":"node","Action":"update","Actor":{"ID":"n1","Attributes":{"name":"pi1"}},"scope":"swarm","time":1,"timeNano":1}
+        {"Type":"container","Action":"health_status: healthy","Actor":{"ID":"c1"},"time":1}
+        {"Type":"container","Action":"health_status: unhealthy","Actor":{"ID":"c2"},"time":1}
         """;
-    daemon.stubOpenStream(request, "HTTP/1.1 200 OK\r\n\r\n" + event + event);
+    daemon.stubOpenStream(request, "HTTP/1.1 200 OK\r\n\r\n" + event);
     Semaphore wakes = new Semaphore(0);
-    Thread watcher = Thread.startVirtualThread(new DockerEventWatcher(socket, wakes::release)::run);
-    wakes.acquire(3);
+    DockerEventWatcher events = new DockerEventWatcher(socket, wakes::release);
+    Thread watcher = Thread.startVirtualThread(events::run);
+    assertTrue(wakes.tryAcquire(3, 30, TimeUnit.SECONDS), daemon.requests().toString());
+    NodeStatus status =
+        events.withUnhealthyContainers(NodeStatus.builder(new NodeName("pi1")).build());
+    assertEquals(Optional.of(List.of("c2")), status.unhealthyContainers());
     assertEquals(List.of(request), daemon.requests());
     watcher.interrupt();
     watcher.join();

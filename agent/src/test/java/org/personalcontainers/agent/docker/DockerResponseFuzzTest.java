@@ -113,7 +113,7 @@ class DockerResponseFuzzTest {
           TaskErrors errors =
               new TaskErrors(JSON.readTree(TASKS), JSON.readTree(NODES), _ -> Optional.empty());
           SwarmStackService.parseAll(JSON.readTree(bytes))
-              .forEach(service -> service.with(errors.latestError(service)));
+              .forEach(service -> service.with(errors.latestError(service), Optional.empty()));
         });
   }
 

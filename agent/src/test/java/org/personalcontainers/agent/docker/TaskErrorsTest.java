@@ -124,6 +124,19 @@ class TaskErrorsTest extends StackDaemonFixture {
   }
 
   @Test
+  void reportsFailureOfRestoredSpecAfterRollback() {
+    String rolledBack =
+        "{\"State\":\"rollback_completed\",\"CompletedAt\":\"2026-11-29T10:00:10Z\"}";
+    String failed = "\"State\":\"failed\",\"Err\":\"task: non-zero exit (%d)\"";
+    assertEquals(
+        Optional.of("exited with code 4 (on pi2)"),
+        taskError(
+            rolledBack,
+            task("blog:2", "2026-11-29T10:00:07Z", failed.formatted(3)),
+            task("blog:1", "2026-11-29T10:01:00Z", failed.formatted(4))));
+  }
+
+  @Test
   void truncatesToOneShortLine() {
     String status = "\"State\":\"failed\",\"Err\":\"" + "x y ".repeat(100) + "\"";
     String error =

@@ -40,7 +40,8 @@ public final class StackProgressWatcher {
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
   /** The states of a service that has all the tasks that swarm is asked to run. */
-  private static final Set<State> SETTLED = Set.of(State.RUNNING, State.MODIFIED, State.STOPPED);
+  private static final Set<State> SETTLED =
+      Set.of(State.RUNNING, State.COMPLETED, State.MODIFIED, State.STOPPED);
 
   private static final String ROLLED_BACK = "the update failed and was rolled back:";
 

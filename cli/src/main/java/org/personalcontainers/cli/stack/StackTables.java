@@ -19,6 +19,7 @@ public final class StackTables {
   public static String label(StackList.State state) {
     return switch (state) {
       case RUNNING -> "Running";
+      case COMPLETED -> "Completed";
       case MODIFIED -> "Modified";
       case STARTING -> "Starting";
       case FAILED -> "Failed";
@@ -35,13 +36,15 @@ public final class StackTables {
     return stack.source().filter(source -> source.file().startsWith("app ")).isPresent();
   }
 
-  /** A stack whose services are all scaled to 0 runs as deployed, but has no containers. */
+  /** A stack whose services have all completed, or are all scaled to 0, has no containers. */
   public static String status(StackList.Stack stack) {
+    List<StackList.State> states =
+        stack.services().stream().map(StackList.Service::state).distinct().toList();
     boolean isIdle =
-        !stack.services().isEmpty()
-            && stack.services().stream()
-                .allMatch(service -> service.state() == StackList.State.STOPPED);
-    return label(isIdle ? StackList.State.STOPPED : stack.state());
+        states.equals(List.of(StackList.State.STOPPED))
+            || (states.equals(List.of(StackList.State.COMPLETED))
+                && stack.state() == StackList.State.RUNNING);
+    return label(isIdle ? states.getFirst() : stack.state());
   }
 
   /** Shortens a digest to the length that Docker shows. */
@@ -55,7 +58,10 @@ public final class StackTables {
     for (StackList.Stack stack : stacks.stacks()) {
       long running =
           stack.services().stream()
-              .filter(service -> service.state() == StackList.State.RUNNING)
+              .filter(
+                  service ->
+                      service.state() == StackList.State.RUNNING
+                          || service.state() == StackList.State.COMPLETED)
               .count();
       rows.add(
           List.of(
@@ -99,7 +105,9 @@ public final class StackTables {
             List.of(
                 stack.name() + "_" + service.name(),
                 label(service.state()),
-                service.running() + "/" + service.desired(),
+                service.state() == StackList.State.COMPLETED
+                    ? "-"
+                    : service.running() + "/" + service.desired(),
                 shortImage(service.image()),
                 service.note()));
       }

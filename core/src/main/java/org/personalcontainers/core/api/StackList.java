@@ -86,6 +86,8 @@ public record StackList(String hash, List<Stack> stacks, List<ImageUpdate> updat
   public enum State {
     /** Everything is running as deployed. */
     RUNNING,
+    /** All tasks of a service that runs once have exited with code 0. */
+    COMPLETED,
     /** A service was scaled with Docker, so it does not run as deployed. */
     MODIFIED,
     /** The deployment or its health check is in progress. */

@@ -41,6 +41,21 @@ public record StackTasks(List<Task> tasks) {
     public boolean isRunning() {
       return state == TaskState.RUNNING && desiredState == TaskState.RUNNING;
     }
+
+    public Task withError(String text) {
+      return new Task(
+          id,
+          service,
+          slot,
+          node,
+          image,
+          state,
+          desiredState,
+          createdAt,
+          updatedAt,
+          containerId,
+          Optional.of(text));
+    }
   }
 
   /** Swarm's task states. */

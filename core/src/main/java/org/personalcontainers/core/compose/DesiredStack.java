@@ -1,5 +1,7 @@
 package org.personalcontainers.core.compose;
 
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -17,6 +19,8 @@ public sealed interface DesiredStack {
    * @param lastGoodRevision the last earlier revision that is known to have run; it is retained
    *     even if this one fails
    * @param gate empty if an earlier version made the deployment, which counts as passed
+   * @param earlierUpdates the start times of the updates that swarm had begun before this
+   *     deployment; empty if there were none
    */
   record Running(
       ContentHash content,
@@ -24,7 +28,8 @@ public sealed interface DesiredStack {
       long since,
       Optional<ContentHash> settings,
       Optional<Integer> lastGoodRevision,
-      Optional<HealthGate> gate)
+      Optional<HealthGate> gate,
+      Optional<List<Instant>> earlierUpdates)
       implements DesiredStack {
     public Running {
       services = SortedCopies.copy(services);
@@ -32,20 +37,46 @@ public sealed interface DesiredStack {
 
     /** For a stack without settings in cluster.yml and without an earlier revision. */
     public Running(ContentHash content, SortedMap<ServiceName, ContentHash> services, long since) {
-      this(content, services, since, Optional.empty(), Optional.empty(), Optional.empty());
+      this(
+          content,
+          services,
+          since,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     public Running withSettings(Optional<ContentHash> newSettings) {
-      return new Running(content, services, since, newSettings, lastGoodRevision, gate);
+      return new Running(
+          content, services, since, newSettings, lastGoodRevision, gate, earlierUpdates);
     }
 
     public Running withLastGoodRevision(Optional<Integer> revision) {
-      return new Running(content, services, since, settings, revision, gate);
+      return new Running(content, services, since, settings, revision, gate, earlierUpdates);
     }
 
     public Running withGate(HealthGate newGate) {
       return new Running(
-          content, services, since, settings, lastGoodRevision, Optional.of(newGate));
+          content,
+          services,
+          since,
+          settings,
+          lastGoodRevision,
+          Optional.of(newGate),
+          earlierUpdates);
+    }
+
+    /** Records the state of the stack before this deployment. */
+    public Running after(long version, List<Instant> updates) {
+      return new Running(
+          content,
+          services,
+          version,
+          settings,
+          lastGoodRevision,
+          gate,
+          Optional.of(List.copyOf(updates)).filter(list -> !list.isEmpty()));
     }
 
     public boolean hasPassed() {

@@ -27,6 +27,7 @@ import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.status.UnhealthyContainers;
 
 /** The input of the planner: the spec, the observations and the ledger. */
 public final class PlanningInput {
@@ -110,7 +111,12 @@ public final class PlanningInput {
         .map(view -> new SwarmView(view.getKey(), view.getValue()))
         .max(
             Comparator.comparingLong(PlanningInput::readyNodes)
-                .thenComparingLong(PlanningInput::asOf));
+                .thenComparingLong(PlanningInput::asOf))
+        .map(
+            view ->
+                new SwarmView(
+                    view.via(),
+                    new UnhealthyContainers(statuses.values()).correct(view.cluster())));
   }
 
   private SortedMap<NodeName, SwarmStatus> viewsOfOwnSwarm() {

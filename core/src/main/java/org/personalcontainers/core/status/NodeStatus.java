@@ -1,5 +1,6 @@
 package org.personalcontainers.core.status;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.HostPath;
@@ -11,6 +12,8 @@ import org.personalcontainers.core.spec.VolumeName;
  * Everything that a node's agent observed at one time. Each fact can be unknown independently.
  *
  * @param engineVersion the version of Docker Engine; empty until it has responded
+ * @param unhealthyContainers the IDs of the last containers that failed their health check; empty
+ *     if there are none
  */
 public record NodeStatus(
     NodeName node,
@@ -23,7 +26,8 @@ public record NodeStatus(
     Fact<SortedMap<VolumeName, GlusterVolume>> volumes,
     Fact<SortedMap<VolumeName, BrickRootContent>> bricks,
     Fact<SortedMap<HostPath, MountStatus>> mounts,
-    Optional<String> engineVersion) {
+    Optional<String> engineVersion,
+    Optional<List<String>> unhealthyContainers) {
   public NodeStatus withHost(Fact<HostStatus> fact) {
     return toBuilder().host(fact).build();
   }
@@ -69,6 +73,7 @@ public record NodeStatus(
             Fact.unknown("not observed"),
             Fact.unknown("not observed"),
             Fact.unknown("not observed"),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -90,6 +95,7 @@ public record NodeStatus(
     private Fact<SortedMap<VolumeName, BrickRootContent>> bricks;
     private Fact<SortedMap<HostPath, MountStatus>> mounts;
     private Optional<String> engineVersion;
+    private Optional<List<String>> unhealthyContainers;
 
     private Builder(NodeStatus from) {
       node = from.node;
@@ -103,6 +109,7 @@ public record NodeStatus(
       bricks = from.bricks;
       mounts = from.mounts;
       engineVersion = from.engineVersion;
+      unhealthyContainers = from.unhealthyContainers;
     }
 
     public Builder host(Fact<HostStatus> value) {
@@ -155,6 +162,11 @@ public record NodeStatus(
       return this;
     }
 
+    public Builder unhealthyContainers(Optional<List<String>> value) {
+      unhealthyContainers = value;
+      return this;
+    }
+
     public NodeStatus build() {
       return new NodeStatus(
           node,
@@ -167,7 +179,8 @@ public record NodeStatus(
           volumes,
           bricks,
           mounts,
-          engineVersion);
+          engineVersion,
+          unhealthyContainers);
     }
   }
 }

@@ -1,7 +1,10 @@
 package org.personalcontainers.core.status;
 
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.image.ImageReference;
 
 /**
@@ -15,6 +18,8 @@ import org.personalcontainers.core.image.ImageReference;
  * @param error why a task exited or failed to start, if fewer tasks run than desired
  * @param version increases with every change to the service
  * @param replicas the number of replicas in the service's spec; empty for global services and jobs
+ * @param updateStart identifies swarm's last update of the service; a rollback does not change it
+ * @param lastExit present if a container exited and the service has not recovered from it
  */
 public record ServiceStatus(
     String image,
@@ -25,13 +30,26 @@ public record ServiceStatus(
     Rollout rollout,
     Optional<String> error,
     long version,
-    Optional<Integer> replicas) {
+    Optional<Integer> replicas,
+    Optional<Instant> updateStart,
+    Optional<Exit> lastExit) {
   /** The start of the error of a task whose image could not be pulled. */
   public static final String PULL_ERROR = "cannot pull image ";
 
   /** The end of that error until the registry has been queried. */
   public static final String UNKNOWN_PULL_CAUSE =
       "check the image name, the registry login and the node's network";
+
+  /** Part of the error of a task that Docker stopped because it was unhealthy. */
+  public static final String HEALTH_CHECK_ERROR = "health check failed";
+
+  /**
+   * The exit of a container.
+   *
+   * @param container the container's ID; empty if it could not be started
+   * @param isCrashLoop whether the containers of one replica keep exiting
+   */
+  public record Exit(Optional<String> container, boolean isCrashLoop) {}
 
   /** The state of the last update. */
   public enum Rollout {
@@ -58,6 +76,20 @@ public record ServiceStatus(
     return rollout == Rollout.STEADY && running >= desired;
   }
 
+  /**
+   * Returns whether the last update belongs to the deployment. The version alone does not show
+   * this, because it also increases when swarm finishes the rollback of an earlier deployment.
+   */
+  public boolean wasUpdatedBy(DesiredStack.Running deployment) {
+    return version > deployment.since()
+        && updateStart.filter(deployment.earlierUpdates().orElse(List.of())::contains).isEmpty();
+  }
+
+  /** Also true during the moments in which the restarted container runs. */
+  public boolean isCrashLooping() {
+    return lastExit.filter(Exit::isCrashLoop).isPresent();
+  }
+
   /** Returns the image with its digest, or empty if it is not a valid reference. */
   public Optional<ImageReference> pinnedImage() {
     return ImageReference.parse(image + digest.map(value -> "@" + value).orElse(""));
@@ -74,6 +106,8 @@ public record ServiceStatus(
             Rollout.STEADY,
             Optional.empty(),
             1,
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -93,6 +127,8 @@ public record ServiceStatus(
     private Optional<String> error;
     private long version;
     private Optional<Integer> replicas;
+    private Optional<Instant> updateStart;
+    private Optional<Exit> lastExit;
 
     private Builder(ServiceStatus from) {
       image = from.image;
@@ -104,6 +140,8 @@ public record ServiceStatus(
       error = from.error;
       version = from.version;
       replicas = from.replicas;
+      updateStart = from.updateStart;
+      lastExit = from.lastExit;
     }
 
     public Builder image(String value) {
@@ -151,9 +189,29 @@ public record ServiceStatus(
       return this;
     }
 
+    public Builder updateStart(Optional<Instant> value) {
+      updateStart = value;
+      return this;
+    }
+
+    public Builder lastExit(Optional<Exit> value) {
+      lastExit = value;
+      return this;
+    }
+
     public ServiceStatus build() {
       return new ServiceStatus(
-          image, digest, content, desired, running, rollout, error, version, replicas);
+          image,
+          digest,
+          content,
+          desired,
+          running,
+          rollout,
+          error,
+          version,
+          replicas,
+          updateStart,
+          lastExit);
     }
   }
 }

@@ -28,6 +28,13 @@ public record StackStatus(SortedMap<ServiceName, ServiceStatus> services) {
     return services.values().stream().mapToLong(ServiceStatus::version).max().orElse(0);
   }
 
+  /** Returns the deployment, marked as later than every update of this stack so far. */
+  public DesiredStack.Running startDeployment(DesiredStack.Running deployment) {
+    return deployment.after(
+        asOf(),
+        services.values().stream().flatMap(service -> service.updateStart().stream()).toList());
+  }
+
   /** Returns the services whose update to the desired state failed. */
   public SortedMap<ServiceName, ServiceStatus> failedUpdates(DesiredStack.Running desired) {
     SortedMap<ServiceName, ServiceStatus> failed = new TreeMap<>(services);
@@ -45,7 +52,7 @@ public record StackStatus(SortedMap<ServiceName, ServiceStatus> services) {
       DesiredStack.Running desired, ServiceName name, ServiceStatus service) {
     ContentHash desiredHash = desired.services().get(name);
     return desiredHash != null
-        && service.version() > desired.since()
+        && service.wasUpdatedBy(desired)
         && service.rollout().hasFailed()
         && (service.rollout() == Rollout.PAUSED
             || !service.content().equals(Optional.of(desiredHash)));

@@ -14,7 +14,6 @@ import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.stack.SecretRecord;
@@ -68,10 +67,12 @@ record SecretRollout(
                 new DesiredStack.Running(
                     resolvedStack.stack().content(),
                     resolvedStack.services(),
-                    retention.observed().map(StackStatus::asOf).orElse(run.since()),
+                    run.since(),
                     run.settings(),
                     retention.lastRunRevision(),
-                    Optional.of(gate(run))));
+                    Optional.of(gate(run)),
+                    run.earlierUpdates()))
+        .map(run -> retention.observed().map(stack -> stack.startDeployment(run)).orElse(run));
   }
 
   /** The old value is gone, so only a deployment that was pending anyway can be rolled back. */

@@ -20,7 +20,9 @@ import org.personalcontainers.manager.cluster.ApiException;
 
 /** Checks stacks against the internal entry point in cluster.yml. */
 public record InternalIngressCheck(IngressSpec ingress) {
-  private static final String REMEDY =
+  public static final String OUTDATED =
+      "the ingress section of cluster.yml has changed since it was deployed";
+  public static final String REMEDY =
       "set ingress.internal.address to a LAN, VPN or loopback address with: pcctl cluster edit";
 
   /** Finds internal routers in a rendered file without parsing it. */
@@ -92,7 +94,7 @@ public record InternalIngressCheck(IngressSpec ingress) {
     if (revision.hasOutdatedVariables(spec, desired, name)) {
       String source = StackCatalogue.NAMES.contains(revision.file()) ? revision.file() : "FILE";
       return Optional.of(
-          "the ingress section of cluster.yml has changed since it was deployed"
+          OUTDATED
               + (name.equals(StackCatalogue.CORE_STACK) ? ", or tracing was turned on or off" : "")
               + "; run: pcctl stack deploy "
               + (source.equals(name.value()) ? source : source + " --name " + name));

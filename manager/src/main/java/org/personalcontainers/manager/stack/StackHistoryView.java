@@ -85,7 +85,7 @@ public record StackHistoryView(ApiContext context, StackName name) {
 
   private static Status status(StackList.State state) {
     return switch (state) {
-      case RUNNING, MODIFIED -> Status.RUNNING;
+      case RUNNING, COMPLETED, MODIFIED -> Status.RUNNING;
       case STARTING -> Status.STARTING;
       case FAILED -> Status.FAILED;
       case ROLLED_BACK -> Status.ROLLED_BACK;

@@ -151,8 +151,9 @@ public record StackStateLookup(ApiContext context, StackName name) {
 
   public static DesiredStack.Running desired(
       SecretReferences.Resolved resolved, Optional<StackStatus> existing) {
-    long since = existing.map(StackStatus::asOf).orElse(0L);
-    return new DesiredStack.Running(resolved.stack().content(), resolved.services(), since);
+    DesiredStack.Running deployment =
+        new DesiredStack.Running(resolved.stack().content(), resolved.services(), 0);
+    return existing.map(stack -> stack.startDeployment(deployment)).orElse(deployment);
   }
 
   /**
@@ -169,7 +170,8 @@ public record StackStateLookup(ApiContext context, StackName name) {
               run.since(),
               run.settings(),
               run.lastGoodRevision(),
-              run.gate());
+              run.gate(),
+              run.earlierUpdates());
       case DesiredStack.Stopped stopped -> new DesiredStack.Stopped(content, stopped.settings());
       case DesiredStack.Removed removed -> removed;
     };

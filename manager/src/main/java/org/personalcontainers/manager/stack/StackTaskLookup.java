@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.UnhealthyContainers;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 
@@ -34,7 +35,16 @@ public record StackTaskLookup(ApiContext context, Source source) {
             .orElseThrow(
                 () -> ApiException.unavailable("no swarm manager is reachable", "try again"));
     try {
-      return source.read(swarmManager, name);
+      UnhealthyContainers unhealthy = new UnhealthyContainers(view.input().statuses().values());
+      return new StackTasks(
+          source.read(swarmManager, name).tasks().stream()
+              .map(
+                  task ->
+                      task.containerId()
+                          .flatMap(unhealthy::error)
+                          .map(task::withError)
+                          .orElse(task))
+              .toList());
     } catch (IOException e) {
       throw ApiException.unavailable("cannot list the tasks: " + e.getMessage(), "try again");
     }

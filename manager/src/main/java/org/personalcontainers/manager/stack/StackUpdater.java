@@ -16,6 +16,7 @@ import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
@@ -379,11 +380,15 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         .flatMap(content -> StackRepository.of(context).current(name, content));
   }
 
-  /** Deploying a restored revision again is a change, because it clears the rollback. */
+  /**
+   * Deploying a restored revision again is a change, because it clears the rollback. So is
+   * deploying a failed revision again, because its health check must start over.
+   */
   private static boolean isSame(DesiredStack.Running current, DesiredStack.Running next) {
     return current.content().equals(next.content())
         && current.settings().equals(next.settings())
-        && current.rollback().isEmpty();
+        && current.rollback().isEmpty()
+        && current.gate().filter(gate -> gate.status() == HealthGate.Status.FAILED).isEmpty();
   }
 
   public SpecStackSettings specSettings() {

@@ -190,7 +190,10 @@ public record StackView(
         .orElse(stack);
   }
 
-  /** Adds the URLs, and reports services that are scaled to 0 or were scaled with Docker. */
+  /**
+   * Adds the URLs, and reports services that have completed, are scaled to 0 or were scaled with
+   * Docker.
+   */
   private StackList.Stack withFile(
       StackList.Stack stack, RenderedServices file, List<ManualScale> scales) {
     List<StackList.Service> services =
@@ -237,6 +240,15 @@ public record StackView(
     Optional<ManualScale> scale =
         scales.stream().filter(found -> found.service().equals(service.name())).findFirst();
     boolean isIdle = file.replicas(service.name()).equals(Optional.of(0));
+    boolean hasCompleted =
+        service.state() == State.RUNNING
+            && service.desired() == 0
+            && scale.isEmpty()
+            && !isIdle
+            && (file.runsOnce(service.name()) || file.replicas(service.name()).isPresent());
+    if (hasCompleted) {
+      return new StackList.Service(service.name(), service.image(), 0, 0, State.COMPLETED, "");
+    }
     if (service.state() != State.RUNNING || (scale.isEmpty() && !isIdle)) {
       return service;
     }
@@ -293,7 +305,7 @@ public record StackView(
                     service,
                     Optional.ofNullable(run.services().get(service)),
                     Optional.ofNullable(existing.get(service)),
-                    run.since()))
+                    run))
         .toList();
   }
 
@@ -301,7 +313,7 @@ public record StackView(
       Comparator.comparingInt(
           state ->
               switch (state) {
-                case RUNNING, MODIFIED -> 0;
+                case RUNNING, COMPLETED, MODIFIED -> 0;
                 case STARTING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
                 case FAILED -> 2;
                 case ROLLED_BACK -> 3;
@@ -311,7 +323,7 @@ public record StackView(
       ServiceName name,
       Optional<ContentHash> desired,
       Optional<ServiceStatus> observed,
-      long since) {
+      DesiredStack.Running run) {
     if (observed.isEmpty()) {
       return new StackList.Service(name, "", 0, 0, State.STARTING, "");
     }
@@ -322,7 +334,7 @@ public record StackView(
     return toService(
         name,
         observed.get(),
-        upToDate ? upToDateState(observed.get()) : outdatedState(observed.get(), since));
+        upToDate ? upToDateState(observed.get()) : outdatedState(observed.get(), run));
   }
 
   private static StackList.Service toService(
@@ -345,7 +357,7 @@ public record StackView(
   }
 
   /** A rollback that happened before this revision was deployed does not count against it. */
-  private static State outdatedState(ServiceStatus observed, long since) {
+  private static State outdatedState(ServiceStatus observed, DesiredStack.Running run) {
     return switch (observed.rollout()) {
       case STEADY, UPDATING -> State.STARTING;
       case PAUSED, ROLLING_BACK, ROLLED_BACK -> {
@@ -354,7 +366,7 @@ public record StackView(
                 && observed.running() == 0
                 && observed.desired() > 0;
         State failed = previousFailsToo ? State.FAILED : State.ROLLED_BACK;
-        yield observed.version() > since ? failed : State.STARTING;
+        yield observed.wasUpdatedBy(run) ? failed : State.STARTING;
       }
     };
   }

@@ -277,10 +277,13 @@ public final class StackApiFixture {
 
   /** Returns the stack's state as the API reports it, or empty if it is not listed. */
   public Optional<StackList.State> state(String name) throws InterruptedException {
+    return stack(name).map(StackList.Stack::state);
+  }
+
+  public Optional<StackList.Stack> stack(String name) throws InterruptedException {
     byte[] body = call("GET", "/v1/stacks", new byte[0]).body();
     return JsonCodec.of(StackList.class).read(body).stacks().stream()
         .filter(stack -> stack.name().value().equals(name))
-        .map(StackList.Stack::state)
         .findFirst();
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -429,6 +430,51 @@ class HealthGateTest {
     assertEquals(
         "web: reported late", Problem.describe(gate().rollback().orElseThrow().problems()));
     assertEquals("", fixture.waitReasons("shop"));
+  }
+
+  /** Swarm marks a rollback as completed five seconds after the restored tasks run. */
+  @Test
+  void doesNotBlameDeploymentForTheRollbackOfThePreviousOne() throws InterruptedException {
+    deployHealthy(1);
+    fixture.deployAndFail("shop", FILE.formatted(1, 2));
+    for (String service : List.of("db", "web")) {
+      fixture.observeService(
+          "shop", service, status -> status.updateStart(Optional.of(Instant.EPOCH)));
+    }
+    advance(10);
+    assertState(State.ROLLED_BACK);
+
+    fixture.deployUnobserved("shop", FILE.formatted(1, 3));
+    fixture.observeService("shop", "web", status -> status.version(999));
+    advance(1);
+    assertGate(Status.PENDING, 3);
+    fixture.executePlan();
+    advance(6);
+    assertGate(Status.PASSED, 3);
+  }
+
+  @Test
+  void deployingFailedRevisionAgainRestartsItsCheck() throws InterruptedException {
+    deploy(1);
+    crash("web");
+    advance(16);
+    assertGate(Status.FAILED, 1);
+
+    deploy(1);
+    assertGate(Status.PENDING, 1);
+    recover("web");
+    advance(6);
+    assertGate(Status.PASSED, 1);
+  }
+
+  @Test
+  void showsFinishedJobAsCompleted() throws InterruptedException {
+    deploy("services: {web: {image: 'shop:1', deploy: {mode: replicated-job}}}\n");
+    fixture.observeService("shop", "web", status -> status.desired(0).running(0));
+    advance(3);
+    assertGate(Status.PASSED, 1);
+    assertEquals(
+        State.COMPLETED, fixture.stack("shop").orElseThrow().services().getFirst().state());
   }
 
   @Test
