@@ -85,7 +85,7 @@ public record AcmeOrderRecord(
   }
 
   /** Returns whether the order has ever failed or is blocked. */
-  boolean hasFailed() {
+  public boolean hasFailed() {
     return lastFailure.isPresent() || failures > 0 || rejections > 0;
   }
 

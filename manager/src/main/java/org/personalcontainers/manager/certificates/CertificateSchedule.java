@@ -51,7 +51,7 @@ public final class CertificateSchedule {
    * Returns the time after which renewal has failed for so long that other names stop relying on
    * this certificate.
    */
-  static Instant overdue(Instant from, Instant until) {
+  public static Instant overdue(Instant from, Instant until) {
     return until.minus(Duration.between(from, until).dividedBy(6));
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.cert.CertificateDomain;
@@ -20,23 +21,26 @@ public final class CertificateWarnings {
   public static List<PlanResponse.Wait> all(
       PlanningInput input, SortedMap<DocumentName, StoredDocument> documents) {
     CertificateRepository certificateRepository = new CertificateRepository(documents);
-    return isRenewalDisabled(input, certificateRepository)
+    return !notRenewed(input, certificateRepository).isEmpty()
         ? List.of(renewalDisabled())
         : certificateRepository.orders().entrySet().stream()
             .flatMap(order -> orderFailed(order.getKey(), order.getValue().lastFailure()))
             .toList();
   }
 
-  /** Applies only if a running stack uses one of the certificates. */
-  private static boolean isRenewalDisabled(
-      PlanningInput input, CertificateRepository certificateRepository) {
-    Set<CertificateDomain> certified = certificateRepository.certificates().keySet();
-    return input.spec().ingress().email().isEmpty()
-        && !certified.isEmpty()
-        && RequiredCertificates.running(
-                input, new StackRepository(certificateRepository.documents()))
-            .stream()
-            .anyMatch(name -> certified.stream().anyMatch(certificate -> certificate.covers(name)));
+  /** Returns the certificates that running stacks use although renewal is disabled. */
+  public static SortedMap<CertificateDomain, CertificateRecord> notRenewed(
+      PlanningInput input, CertificateRepository repository) {
+    SortedMap<CertificateDomain, CertificateRecord> used = new TreeMap<>();
+    if (input.spec().ingress().email().isEmpty()) {
+      used.putAll(repository.certificates());
+    }
+    if (!used.isEmpty()) {
+      Set<CertificateDomain> names =
+          RequiredCertificates.running(input, new StackRepository(repository.documents()));
+      used.keySet().removeIf(certificate -> names.stream().noneMatch(certificate::covers));
+    }
+    return used;
   }
 
   private static PlanResponse.Wait renewalDisabled() {

@@ -28,6 +28,24 @@ final class FindingCollector {
     }
   }
 
+  /** Adds a consequence to the message of the subject's first finding. */
+  void appendToMessage(EventSubject subject, String sentence) {
+    findings.stream()
+        .filter(finding -> finding.subject().equals(subject) && finding.severity() != Severity.INFO)
+        .findFirst()
+        .ifPresent(
+            cause ->
+                findings.set(
+                    findings.indexOf(cause),
+                    new Finding(
+                        cause.code(),
+                        cause.severity(),
+                        subject,
+                        cause.since(),
+                        cause.message() + " " + sentence,
+                        cause.remedy())));
+  }
+
   /** Returns whether any subject has one of these codes. */
   boolean has(FindingCode... codes) {
     return findings.stream().anyMatch(finding -> List.of(codes).contains(finding.code()));

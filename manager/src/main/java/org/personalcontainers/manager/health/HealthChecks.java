@@ -40,6 +40,10 @@ final class HealthChecks {
           new VolumeAdviceHealthCheck(),
 
           // Services and certificates
+          new DeploymentHealthCheck(),
+          new ServiceHealthCheck(),
+          new CertificateHealthCheck(),
+          new IngressHealthCheck(),
 
           // Alerts
 

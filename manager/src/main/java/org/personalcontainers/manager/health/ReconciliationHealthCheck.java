@@ -17,6 +17,7 @@ import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.manager.status.InternalIngressWarnings;
 
 /**
  * Reports the work that the reconciler cannot do and the facts that are unknown, unless an earlier
@@ -119,8 +120,8 @@ final class ReconciliationHealthCheck implements HealthCheck {
   }
 
   private static boolean isExplained(PlanResponse.Wait wait, FindingCollector findings) {
-    if (wait.subject().equals("certificates")) {
-      return findings.has(FindingCode.CERTIFICATE_NOT_RENEWED);
+    if (wait.subject().equals("certificates") || InternalIngressWarnings.includes(wait)) {
+      return true;
     }
     return switch (wait.kind()) {
       case APPROVAL, RETRY -> false;

@@ -15,10 +15,17 @@ import org.personalcontainers.manager.stack.InternalIngressCheck;
 import org.personalcontainers.manager.stack.StackRepository;
 
 /** Reports an internal entry point that does not listen, and stacks that do not match it. */
-final class InternalIngressWarnings {
+public final class InternalIngressWarnings {
   private static final String SUBJECT = "internal ingress";
 
   private InternalIngressWarnings() {}
+
+  /** Returns whether the item is one of these warnings. */
+  public static boolean includes(PlanResponse.Wait wait) {
+    return wait.subject().equals(SUBJECT)
+        || wait.text().startsWith(InternalIngressCheck.OUTDATED)
+        || wait.text().endsWith(InternalIngressCheck.REMEDY);
+  }
 
   static List<PlanResponse.Wait> all(PlanningInput input, StackRepository repository) {
     List<PlanResponse.Wait> warnings = new ArrayList<>();

@@ -66,6 +66,10 @@ final class HealthInputs {
     return new HealthInputs(FakeClusterAccess.of(Path.of("src/test/resources/plans", folder)));
   }
 
+  static HealthInputs of(FakeClusterAccess cluster) {
+    return new HealthInputs(cluster);
+  }
+
   /** Returns the cluster, to write documents or to change its state. */
   FakeClusterAccess cluster() {
     return cluster;
