@@ -37,6 +37,13 @@ public final class LabIngress {
     lab.nodes().forEach(node -> images.forEach(node::load));
   }
 
+  public void loadIfMissing(ProgressReporter progress) {
+    if (!lab.nodes().stream()
+        .allMatch(node -> node.run("docker", "image", "inspect", PODINFO).ok())) {
+      load(progress);
+    }
+  }
+
   /** Deploys the core stack and the app. The options are passed to {@code pcctl app deploy}. */
   public void deploy(RealNode node, String... options) {
     deployCore(node);

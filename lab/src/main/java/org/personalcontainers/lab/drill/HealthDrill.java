@@ -34,6 +34,7 @@ final class HealthDrill implements Drill {
               StorageFaults.ALL,
 
               // Services
+              ServiceFaults.ALL,
 
               // Managers
               ManagerFaults.ALL)
