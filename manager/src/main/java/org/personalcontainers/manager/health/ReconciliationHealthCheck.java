@@ -151,7 +151,11 @@ final class ReconciliationHealthCheck implements HealthCheck {
     }
     if (wait.subject().contains("volume ")) {
       return findings.has(
-          FindingCode.VOLUME_DEGRADED, FindingCode.VOLUME_UNAVAILABLE, FindingCode.BRICK_EMPTIED);
+          FindingCode.VOLUME_DEGRADED,
+          FindingCode.VOLUME_UNAVAILABLE,
+          FindingCode.VOLUME_SPLIT_BRAIN,
+          FindingCode.HEAL_STALLED,
+          FindingCode.BRICK_EMPTIED);
     }
     return findings.has(subject(wait), FindingCode.NODE_NOT_READY, FindingCode.DEPLOYMENT_FAILED);
   }
