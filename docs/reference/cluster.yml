@@ -248,6 +248,78 @@ ingress:
     # Type: dns or http. Default: dns.
     challenge: dns
 
+# Notifications about the findings of `pcctl cluster status`. See docs/guides/alerts.md.
+# Deployers can read this file, so write secret:NAME for credentials, and for URLs that are
+# credentials. To create the secret, run: pcctl secret set NAME
+# Type: mapping. Default: none; nothing is sent.
+alerts:
+  # How long a finding must last before it is sent.
+  # Type: duration, such as 90s or 10m. Default: 3m.
+  grace: 3m
+
+  # The lowest severity that is sent. A failed node is a warning. Advice is never sent.
+  # Type: warning or critical. Default: warning.
+  severity: warning
+
+  # Push notifications through an ntfy server.
+  # Type: mapping. Default: none.
+  ntfy:
+    # The URL of the topic.
+    # Type: URL or secret:NAME. Required.
+    url: https://ntfy.example.org/home
+
+    # The access token.
+    # Type: secret:NAME. Default: none.
+    token: secret:ntfy_token
+
+  # E-mail through an SMTP server.
+  # Type: mapping. Default: none.
+  email:
+    # The recipients.
+    # Type: e-mail address, or a list of them. Required.
+    to: [me@example.org, oncall@example.org]
+
+    # The sender.
+    # Type: e-mail address. Default: the first recipient.
+    from: cluster@example.org
+
+    # The SMTP server.
+    # Type: HOST:PORT. Required.
+    server: smtp.example.org:587
+
+    # With starttls and implicit, the server needs a valid certificate for its host name. none is
+    # for a relay on a trusted network, and allows no password.
+    # Type: starttls, implicit or none. Default: implicit for port 465, otherwise starttls.
+    tls: starttls
+
+    # The user name for authentication.
+    # Type: string. Default: none. Required with password.
+    user: cluster@example.org
+
+    # The password for authentication.
+    # Type: secret:NAME. Default: none. Required with user.
+    password: secret:smtp_password
+
+  # A POST request for each notification.
+  # Type: mapping. Default: none.
+  webhook:
+    # The URL that receives the request.
+    # Type: URL or secret:NAME; slack requires a secret. Required.
+    url: secret:webhook_url
+
+    # json sends the findings. slack sends a text message to a Slack-compatible webhook.
+    # Type: json or slack. Default: json.
+    format: json
+
+    # A bearer token for the Authorization header.
+    # Type: secret:NAME. Default: none.
+    token: secret:webhook_token
+
+  # The leader calls this URL every minute unless the cluster is CRITICAL. Use a service that
+  # notifies you when the calls stop.
+  # Type: URL or secret:NAME. Default: none.
+  heartbeat: https://ping.example.org/abc
+
 # Stacks that should be running, by name. Catalogue stacks are deployed automatically if all their
 # required settings are set here. Deploy others with `pcctl stack deploy`; the cluster status lists
 # the missing ones.

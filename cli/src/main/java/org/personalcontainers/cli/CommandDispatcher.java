@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.cli.alert.AlertCommands;
 import org.personalcontainers.cli.app.AppCommands;
 import org.personalcontainers.cli.cert.CertCommands;
 import org.personalcontainers.cli.cluster.ClusterCommands;
@@ -42,6 +43,7 @@ final class CommandDispatcher {
         new SecretCommands(),
         new RegistryCommands(),
         new CertCommands(),
+        new AlertCommands(),
         new UserCommands(),
         new TokenCommands(),
         new ContextCommands(),

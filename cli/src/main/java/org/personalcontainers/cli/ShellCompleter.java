@@ -3,6 +3,7 @@ package org.personalcontainers.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.cli.alert.AlertCommands;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CommandGroup;
@@ -96,6 +97,7 @@ final class ShellCompleter {
         switch (argument.paramLabel()) {
           case "FILE" -> argument.isPositional() ? composeFiles() : List.of(FILES);
           case "ENTRY" -> StackCatalogue.NAMES;
+          case "CODE" -> AlertCommands.codes();
           case "SHELL" -> CompletionCommand.SHELLS;
           case "ROLE" -> List.of("viewer", "deployer", "admin");
           case "LEVEL" -> List.of("info", "warning", "error");

@@ -11,6 +11,7 @@ import static org.personalcontainers.core.api.ApiParameters.EVENT_SEVERITY;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_SUBJECT;
 import static org.personalcontainers.core.api.ApiParameters.EVENT_TYPE;
 import static org.personalcontainers.core.api.ApiParameters.EXEC_SESSION;
+import static org.personalcontainers.core.api.ApiParameters.FINDING_CODE;
 import static org.personalcontainers.core.api.ApiParameters.FINGERPRINT;
 import static org.personalcontainers.core.api.ApiParameters.HASH;
 import static org.personalcontainers.core.api.ApiParameters.JOIN_KEY;
@@ -456,6 +457,32 @@ public final class ApiEndpoints {
       declare("DELETE", "/v1/registries/{registry}", "Remove the credentials for a registry")
           .role(ADMIN)
           .parameters(REGISTRY, DRY_RUN)
+          .returns(NoBody.class);
+
+  public static final ApiEndpoint<NoBody, AlertList> LIST_ALERTS =
+      declare("GET", "/v1/alerts", "List the alert channels, unresolved alerts and mutes")
+          .role(VIEWER)
+          .routing(Routing.LEADER_IF_CONNECTED)
+          .returns(AlertList.class);
+  public static final ApiEndpoint<NoBody, AlertList.TestResult> TEST_ALERTS =
+      declare(
+              "POST",
+              "/v1/alerts/test",
+              "Send a test notification to each channel; the response has the result of each")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .returns(AlertList.TestResult.class);
+  public static final ApiEndpoint<AlertList.MuteRequest, AlertList.Mute> MUTE_ALERT =
+      declare("PUT", "/v1/alerts/mutes/{code}", "Send no alerts with this code for a time")
+          .role(ADMIN)
+          .parameters(FINDING_CODE, DRY_RUN)
+          .body(AlertList.MuteRequest.class)
+          .idempotent()
+          .returns(AlertList.Mute.class);
+  public static final ApiEndpoint<NoBody, NoBody> UNMUTE_ALERT =
+      declare("DELETE", "/v1/alerts/mutes/{code}", "End a mute")
+          .role(ADMIN)
+          .parameters(FINDING_CODE, DRY_RUN)
           .returns(NoBody.class);
 
   public static final ApiEndpoint<NoBody, JoinKeyList> LIST_JOIN_KEYS =

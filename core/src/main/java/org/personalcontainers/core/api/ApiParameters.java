@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.SwarmServiceName;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.spec.JoinKeyId;
@@ -37,6 +38,9 @@ public final class ApiParameters {
           RegistryHost.class,
           "Host name and optional port of a registry; `docker.io` for Docker Hub",
           "to list registries, run: pcctl registry ls");
+  public static final ApiParameter<FindingCode> FINDING_CODE =
+      new ApiParameter<>(
+          "code", FindingCode.class, "Code of a finding", "see docs/troubleshooting.md");
   public static final ApiParameter<ApprovalId> APPROVAL =
       new ApiParameter<>(
           "approval",

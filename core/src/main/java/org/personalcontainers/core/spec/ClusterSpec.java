@@ -1,5 +1,7 @@
 package org.personalcontainers.core.spec;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,6 +15,7 @@ public record ClusterSpec(
     StorageSpec storage,
     FailoverSpec failover,
     IngressSpec ingress,
+    Optional<AlertsSpec> alerts,
     SortedMap<StackName, StackSpec> stacks) {
   public ClusterSpec {
     nodes = SortedCopies.copy(nodes);
@@ -34,12 +37,18 @@ public record ClusterSpec(
             new StorageSpec(StorageSpec.Driver.LOCAL, new TreeMap<>()),
             FailoverSpec.DEFAULT,
             IngressSpec.DEFAULT,
+            Optional.empty(),
             new TreeMap<>())
         .toBuilder();
   }
 
   public ClusterSpec withNodes(SortedMap<NodeName, NodeSpec> value) {
     return toBuilder().nodes(value).build();
+  }
+
+  /** Returns the secrets that alert channels use. */
+  public List<SecretName> alertSecrets() {
+    return alerts.map(AlertsSpec::secrets).orElse(List.of());
   }
 
   public Builder toBuilder() {
@@ -56,6 +65,7 @@ public record ClusterSpec(
     private StorageSpec storage;
     private FailoverSpec failover;
     private IngressSpec ingress;
+    private Optional<AlertsSpec> alerts;
     private SortedMap<StackName, StackSpec> stacks;
 
     private Builder(ClusterSpec from) {
@@ -67,6 +77,7 @@ public record ClusterSpec(
       storage = from.storage;
       failover = from.failover;
       ingress = from.ingress;
+      alerts = from.alerts;
       stacks = from.stacks;
     }
 
@@ -105,6 +116,11 @@ public record ClusterSpec(
       return this;
     }
 
+    public Builder alerts(Optional<AlertsSpec> value) {
+      alerts = value;
+      return this;
+    }
+
     public Builder stacks(SortedMap<StackName, StackSpec> value) {
       stacks = value;
       return this;
@@ -112,7 +128,7 @@ public record ClusterSpec(
 
     public ClusterSpec build() {
       return new ClusterSpec(
-          cluster, nodes, managers, networks, firewall, storage, failover, ingress, stacks);
+          cluster, nodes, managers, networks, firewall, storage, failover, ingress, alerts, stacks);
     }
   }
 }

@@ -2,7 +2,7 @@ package org.personalcontainers.core.spec;
 
 import java.util.regex.Pattern;
 
-/** The contact address for the ACME account. */
+/** An email address, such as the contact of the ACME account. */
 public record EmailAddress(String value) {
   private static final Pattern PATTERN =
       Pattern.compile("[^@\\s]{1,64}@[^@\\s.][^@\\s]*\\.[^@\\s.]+");

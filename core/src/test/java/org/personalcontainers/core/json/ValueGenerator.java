@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.spec.AlertUrl;
 import org.personalcontainers.core.spec.CaCertificate;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.EmailAddress;
@@ -48,6 +49,7 @@ final class ValueGenerator {
           DomainName.class, List.of("example.org"),
           CertificateDomain.class, List.of("blog.example.org", "*.example.org"),
           EmailAddress.class, List.of("me@example.org"),
+          AlertUrl.class, List.of("https://example.org/abc", "secret:url"),
           CaCertificate.class, List.of(resource("/ca.pem")),
           ContentHash.class, List.of("0".repeat(64), "1".repeat(64)));
 

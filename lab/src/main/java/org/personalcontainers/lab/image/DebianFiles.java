@@ -26,6 +26,9 @@ record DebianFiles(RootFileSystem unpacked) {
   void install(ImagePart.DebianPackage part, RootFileSystem tree) {
     Set<String> libraries = new TreeSet<>();
     for (FileCopy copy : part.files()) {
+      // Links that cannot be followed would fail the copy. Python has one to /etc.
+      String source = unpacked.resolve(copy.from()).toString();
+      HostCommand.of("find", source, "-mindepth", "1", "-xtype", "l", "-delete").runChecked();
       tree.copy(unpacked.resolve(copy.from()), copy.to());
       programs(copy.from()).forEach(program -> libraries.addAll(libraries(program)));
     }

@@ -15,7 +15,12 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
 
   static ImageCatalogue standard() {
     return new ImageCatalogue(
-        Stream.of(ImageRecipes.ALL, TelemetryImages.ALL, MonitoringImages.ALL, NetworkImages.ALL)
+        Stream.of(
+                ImageRecipes.ALL,
+                TelemetryImages.ALL,
+                MonitoringImages.ALL,
+                NetworkImages.ALL,
+                AlertImages.ALL)
             .flatMap(List::stream)
             .toList(),
         ImageRecipes.UNAVAILABLE);

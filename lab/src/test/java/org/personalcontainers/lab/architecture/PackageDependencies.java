@@ -42,8 +42,18 @@ record PackageDependencies(String root) {
           Map.entry("agent.server", Set.of("agent.status", "agent.jobs", "agent.docker")),
           Map.entry("agent.jobs", Set.of()),
           Map.entry(
+              "manager.alerts",
+              Set.of(
+                  "manager.cluster",
+                  "manager.events",
+                  "manager.health",
+                  "manager.reconciler",
+                  "manager.stack",
+                  "manager.store")),
+          Map.entry(
               "manager.api",
               Set.of(
+                  "manager.alerts",
                   "manager.certificates",
                   "manager.cluster",
                   "manager.encryption",
@@ -94,6 +104,7 @@ record PackageDependencies(String root) {
               "manager.server",
               Set.of(
                   "manager.agents",
+                  "manager.alerts",
                   "manager.api",
                   "manager.certificates",
                   "manager.cluster",

@@ -15,6 +15,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.alerts.AlertService;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
@@ -117,6 +118,7 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(new SecretEndpoints(context).all());
+    routes.addAll(new AlertEndpoints(new AlertService(context)).all());
     routes.addAll(
         new RegistryEndpoints(new RegistryLogins(context, dependencies.registries())).all());
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());

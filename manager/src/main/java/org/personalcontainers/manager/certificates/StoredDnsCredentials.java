@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.certificates;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.SecretName;
@@ -13,10 +11,6 @@ import org.personalcontainers.manager.store.StoredDocument;
 record StoredDnsCredentials(SortedMap<DocumentName, StoredDocument> documents) {
   /** Returns the secret's value as text, or empty if it does not exist. */
   Optional<String> find(SecretName name) {
-    return new SecretRepository(documents)
-        .find(name)
-        .flatMap(SecretRepository.StoredSecret::record)
-        .map(record -> Base64.getDecoder().decode(record.value()))
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    return new SecretRepository(documents).text(name);
   }
 }

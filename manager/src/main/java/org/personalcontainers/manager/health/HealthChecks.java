@@ -46,6 +46,7 @@ final class HealthChecks {
           new IngressHealthCheck(),
 
           // Alerts
+          new AlertHealthCheck(),
 
           // Reconciliation
           new SwarmHealthCheck(),

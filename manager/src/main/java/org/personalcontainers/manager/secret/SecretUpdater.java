@@ -196,6 +196,11 @@ public record SecretUpdater(ApiContext context, SecretName name) {
           "secret \"" + name + "\" is in use by these stacks: " + NameListFormatter.format(stacks),
           "redeploy those stacks without the secret, or remove them");
     }
+    if (state.spec().alertSecrets().contains(name)) {
+      throw ApiException.conflict(
+          "secret \"" + name + "\" is in use by an alert channel",
+          "first remove it from alerts in cluster.yml: pcctl cluster edit");
+    }
     List<DomainName> zones =
         state.spec().ingress().dns().map(dns -> dns.zonesUsing(name)).orElse(List.of());
     if (!zones.isEmpty()) {

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.server;
 
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -11,6 +12,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.agents.AgentStackClient;
 import org.personalcontainers.manager.agents.ReadOnlyObserver;
+import org.personalcontainers.manager.alerts.AlertController;
 import org.personalcontainers.manager.certificates.AcmeGateway;
 import org.personalcontainers.manager.certificates.CertificateController;
 import org.personalcontainers.manager.cluster.ApiContext;
@@ -53,6 +55,7 @@ final class ClusterRuntime implements AutoCloseable {
   private final CertificateController certificates;
   private final HealthGateController healthGate;
   private final HealthMonitor health;
+  private final AlertController alerts;
 
   /**
    * The receivers of events, metrics and log lines.
@@ -79,7 +82,8 @@ final class ClusterRuntime implements AutoCloseable {
       ManagerIdentity identity,
       AgentConnector connector,
       Observers observers,
-      Remotes remotes) {
+      Remotes remotes,
+      Path quorumAlertsFile) {
     this.opened = opened;
     this.observer = new ReadOnlyObserver(connector, System::nanoTime);
     DocumentStore store =
@@ -137,6 +141,7 @@ final class ClusterRuntime implements AutoCloseable {
     this.healthGate =
         HealthGateController.start(
             context, new AgentStackClient(connector)::probeInternalIngress, observers.log());
+    this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());
     this.health = startHealthMonitor(context, identity, connector, observers);
   }
 
@@ -149,6 +154,8 @@ final class ClusterRuntime implements AutoCloseable {
             identity.node(),
             node -> new NodeHealthSource.AgentHealthSource(connector.connect(node)),
             reconciler::wake);
+    monitor.addListener(alerts);
+    alerts.start();
     monitor.start(observers.log());
     return monitor;
   }
@@ -206,6 +213,7 @@ final class ClusterRuntime implements AutoCloseable {
   @Override
   public void close() {
     health.close();
+    alerts.close();
     healthGate.close();
     certificates.close();
     membership.close();

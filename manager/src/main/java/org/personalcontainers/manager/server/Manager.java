@@ -183,7 +183,8 @@ public final class Manager implements AutoCloseable {
                     new ClusterRuntime.Remotes(
                         new PeerDiscovery(paths.ports().peer()),
                         forwardedHandler,
-                        new AcmeSubprocess(paths.acmeDirectory()))));
+                        new AcmeSubprocess(paths.acmeDirectory())),
+                    paths.quorumAlertsFile()));
     lifecycle.resume();
     return lifecycle;
   }

@@ -41,6 +41,11 @@ public record ManagerPaths(Path root, ManagerPorts ports) {
     return stateDirectory().resolve("vault.json");
   }
 
+  /** Returns the file with the alerts that this manager sent while there was no quorum. */
+  Path quorumAlertsFile() {
+    return stateDirectory().resolve("quorum-alerts.json");
+  }
+
   Path socketDirectory() {
     return root.resolve("run/personal-containers");
   }

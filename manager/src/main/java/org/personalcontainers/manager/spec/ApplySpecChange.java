@@ -10,6 +10,7 @@ import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.plan.StorageDriverChangeCheck;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.Attribution;
@@ -19,6 +20,7 @@ import org.personalcontainers.manager.join.AdmissionRevocation;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.stack.InternalIngressCheck;
+import org.personalcontainers.manager.stack.SecretRepository;
 import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.store.DocumentWrite;
 
@@ -75,6 +77,7 @@ record ApplySpecChange(
                   problem.problem() + "; nothing was changed", problem.remedy());
             });
     checkSettings(state);
+    checkAlertSecrets(state);
     if (!spec.ingress().internal().equals(state.spec().ingress().internal())) {
       new InternalIngressCheck(spec.ingress())
           .checkPorts(StackRepository.of(context), state.stacks());
@@ -97,6 +100,18 @@ record ApplySpecChange(
               "fix cluster.yml and try again",
               unknown,
               Optional.empty()));
+    }
+  }
+
+  /** Checks only new references, because a bootstrap can precede the secrets. */
+  private void checkAlertSecrets(ClusterState state) {
+    SecretRepository secrets = new SecretRepository(context.cluster().documents());
+    for (SecretName name : spec.alertSecrets()) {
+      if (secrets.find(name).isEmpty() && !state.spec().alertSecrets().contains(name)) {
+        throw ApiException.unprocessable(
+            "alerts: secret \"" + name + "\" does not exist; nothing was changed",
+            "to create it, run: pcctl secret set " + name);
+      }
     }
   }
 

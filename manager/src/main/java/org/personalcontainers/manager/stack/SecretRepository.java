@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.stack;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -56,6 +58,14 @@ public record SecretRepository(SortedMap<DocumentName, StoredDocument> documents
   public Optional<StoredSecret> find(SecretName secret) {
     return Optional.ofNullable(documents.get(SecretRecord.name(secret)))
         .map(SecretRepository::load);
+  }
+
+  /** Returns the secret's value as text, or empty if it does not exist. */
+  public Optional<String> text(SecretName secret) {
+    return find(secret)
+        .flatMap(StoredSecret::record)
+        .map(record -> Base64.getDecoder().decode(record.value()))
+        .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
   }
 
   public static DocumentWrite delete(SecretName secret, StoredSecret stored) {

@@ -102,6 +102,9 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
     if (state.spec().ingress().dns().filter(dns -> !dns.zonesUsing(secret).isEmpty()).isPresent()) {
       caller.require(UserRole.ADMIN, "changing the DNS credential \"" + secret + "\"");
     }
+    if (state.spec().alertSecrets().contains(secret)) {
+      caller.require(UserRole.ADMIN, "changing the alert credential \"" + secret + "\"");
+    }
     for (StackName stack : usedBy) {
       reject(
           "changing a secret of stack \"" + stack + "\"",
@@ -127,10 +130,14 @@ public record StackAuthorizer(Caller caller, ClusterState state, StackRepository
   }
 
   private Stream<String> privileges(StackName name, StackRevision revision) {
-    return Stream.concat(
-        privileges(name).find(content(name, revision)).stream(),
-        revision.registryLogin(name).stream()
-            .map(login -> "x-registry-login: logs the cluster in to " + login.registry()));
+    return Stream.of(
+            state.spec().alertSecrets().stream()
+                .filter(revision.secretUses().references()::containsKey)
+                .map(secret -> "secrets: \"" + secret + "\" is the credential of an alert channel"),
+            privileges(name).find(content(name, revision)).stream(),
+            revision.registryLogin(name).stream()
+                .map(login -> "x-registry-login: logs the cluster in to " + login.registry()))
+        .flatMap(problems -> problems);
   }
 
   private Stream<StackRevision> currentRevision(StackName name) {

@@ -87,6 +87,10 @@ class ApiRolesTest {
       admin POST /v1/stacks/{stack}/passwords
       admin PUT /v1/registries/{registry}
       admin DELETE /v1/registries/{registry}
+      viewer GET /v1/alerts
+      admin POST /v1/alerts/test
+      admin PUT /v1/alerts/mutes/{code}
+      admin DELETE /v1/alerts/mutes/{code}
       admin POST /v1/rollback
       admin POST /v1/recovery
       admin POST /v1/nodes/{node}/admit

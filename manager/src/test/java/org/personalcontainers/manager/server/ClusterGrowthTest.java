@@ -134,7 +134,12 @@ final class ClusterGrowthTest {
             opened -> {
               stores.put(node, opened.store());
               return new ClusterRuntime(
-                  opened, identity, connector(), observers(node), remotes(node));
+                  opened,
+                  identity,
+                  connector(),
+                  observers(node),
+                  remotes(node),
+                  paths.quorumAlertsFile());
             });
     lifecycle.resume();
     RequestHandler membership = new MemberCommandEndpoint(node, lifecycle::execute);

@@ -83,7 +83,8 @@ final class SingleManagerFixture {
         new ClusterRuntime.Remotes(
             new PeerDiscovery(paths.ports().peer()),
             (request, user) -> ServerResponse.text(200, ""),
-            request -> new AcmeResponse.Inconclusive("no ACME server in this test")));
+            request -> new AcmeResponse.Inconclusive("no ACME server in this test")),
+        paths.quorumAlertsFile());
   }
 
   EventLog eventLog() {

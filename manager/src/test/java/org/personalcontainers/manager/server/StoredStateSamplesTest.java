@@ -27,11 +27,13 @@ import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.JsonText;
 import org.personalcontainers.core.json.JsonValue;
+import org.personalcontainers.manager.alerts.AlertRepository;
 import org.personalcontainers.manager.certificates.AcmeAccountRecord;
 import org.personalcontainers.manager.certificates.AcmeOrderRecord;
 import org.personalcontainers.manager.certificates.CertificateRecord;
 import org.personalcontainers.manager.encryption.EncryptionMarker;
 import org.personalcontainers.manager.events.EventRepository;
+import org.personalcontainers.manager.health.AlertFailure;
 import org.personalcontainers.manager.health.OpenFindingsRecord;
 import org.personalcontainers.manager.join.AdmissionRecord;
 import org.personalcontainers.manager.join.JoinKeyRecord;
@@ -69,6 +71,9 @@ final class StoredStateSamplesTest {
       Map.ofEntries(
           json("acme-account", AcmeAccountRecord.class),
           json("admission", AdmissionRecord.class),
+          json("alert-failure", AlertFailure.class),
+          json("alert-mutes", AlertRepository.StoredMutes.class),
+          json("alerts", AlertRepository.SentAlerts.class),
           text("authority", ClusterCa::fromPem),
           json("certificate", CertificateRecord.class),
           json("certificate-order", AcmeOrderRecord.class),

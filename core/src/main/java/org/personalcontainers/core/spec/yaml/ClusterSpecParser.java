@@ -3,6 +3,7 @@ package org.personalcontainers.core.spec.yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.spec.AlertsSpec;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FailoverSpec;
@@ -41,6 +42,8 @@ final class ClusterSpecParser {
       KEYS.section("failover", FailoverParser.KEYS, ClusterSpec::failover, "{after: 6s}");
   private static final SpecSection.Nested INGRESS =
       KEYS.section("ingress", IngressParser.KEYS, ClusterSpec::ingress, "{domain: example.org}");
+  private static final SpecSection.Nested ALERTS =
+      KEYS.optionalSection("alerts", AlertsParser.KEYS, ClusterSpec::alerts, AlertsParser.EXAMPLE);
   static final String STACKS =
       KEYS.collection("stacks", StacksParser.KEYS.byName(), ClusterSpec::stacks);
 
@@ -64,6 +67,7 @@ final class ClusterSpecParser {
     Optional<FailoverSpec> failover = root.read(FAILOVER).flatMap(FailoverParser::parse);
     Optional<IngressSpec> ingress =
         root.read(INGRESS).map(new IngressParser(context, nodes)::parse);
+    Optional<AlertsSpec> alerts = root.readIfPresent(ALERTS).map(new AlertsParser(context)::parse);
     SortedMap<StackName, StackSpec> stacks = new StacksParser(context).parse(root);
     if (!context.isEmpty()) {
       return new ClusterSpecResult.Invalid(context.problems());
@@ -78,6 +82,7 @@ final class ClusterSpecParser {
             storage.orElseThrow(),
             failover.orElseThrow(),
             ingress.orElseThrow(),
+            alerts,
             stacks);
     return new ClusterSpecResult.Valid(spec, context.origins());
   }

@@ -67,10 +67,8 @@ final class IngressParser {
           "wildcards", ValuePrinter.list(), spec -> spec.dns().map(DnsSpec::wildcards));
 
   private static final SpecSection.Nested INTERNAL =
-      new SpecSection.Nested(
-          KEYS.optionalCollection("internal", InternalIngressParser.KEYS, IngressSpec::internal),
-          InternalIngressParser.KEYS,
-          "{address: 192.168.1.11}");
+      KEYS.optionalSection(
+          "internal", InternalIngressParser.KEYS, IngressSpec::internal, "{address: 192.168.1.11}");
 
   private final ParseContext context;
   private final PartialNodeSpecs nodes;
@@ -91,9 +89,7 @@ final class IngressParser {
     challenge.ifPresent(spec::challenge);
     spec.ca(fields.read(CA));
     spec.dns(new IngressZonesParser(context, fields).parse(challenge));
-    if (fields.node(INTERNAL.name()).isPresent()) {
-      spec.internal(fields.read(INTERNAL).flatMap(InternalIngressParser::parse));
-    }
+    spec.internal(fields.readIfPresent(INTERNAL).flatMap(InternalIngressParser::parse));
     return spec.build();
   }
 

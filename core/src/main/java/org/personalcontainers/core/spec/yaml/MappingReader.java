@@ -127,6 +127,11 @@ final class MappingReader {
         .map(nested -> new MappingReader(context, path(name), nested, section.keys().names()));
   }
 
+  /** Returns a reader for a nested section, or empty if the section is absent. */
+  Optional<MappingReader> readIfPresent(SpecSection.Nested section) {
+    return node(section.name()).flatMap(_ -> read(section));
+  }
+
   /** Records the origin of a collection, which is needed even if the collection is empty. */
   void recordOrigin(String key) {
     if (mapping.byKey().containsKey(key)) {

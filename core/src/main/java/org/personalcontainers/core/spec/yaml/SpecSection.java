@@ -40,6 +40,12 @@ final class SpecSection<S> implements ValuePrinter<S> {
     return new Nested(collection(name, section, getter), section, example);
   }
 
+  /** Like {@link #section}, for a section that is printed only if it is present. */
+  <T> Nested optionalSection(
+      String name, SpecSection<T> section, Function<S, Optional<T>> getter, String example) {
+    return new Nested(optionalCollection(name, section, getter), section, example);
+  }
+
   /** Declares a list or a mapping that the caller parses, and returns its name. */
   <T> String collection(String name, ValuePrinter<T> printer, Function<S, T> getter) {
     return optionalCollection(name, printer, getter.andThen(Optional::of));
