@@ -25,13 +25,17 @@ import org.personalcontainers.agent.docker.DockerEventWatcher;
 import org.personalcontainers.agent.docker.DockerVolumeEndpoint;
 import org.personalcontainers.agent.docker.DockerVolumeReader;
 import org.personalcontainers.agent.docker.IngressContainer;
+import org.personalcontainers.agent.doctor.DiagnosticsEndpoint;
+import org.personalcontainers.agent.doctor.SupportFilesEndpoint;
 import org.personalcontainers.agent.exec.ExecEndpoint;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.agent.health.HealthEndpoint;
 import org.personalcontainers.agent.health.MachineProbe;
 import org.personalcontainers.agent.health.ManagerHealthProbe;
+import org.personalcontainers.agent.health.NetworkDiagnostics;
 import org.personalcontainers.agent.health.NetworkMonitor;
+import org.personalcontainers.agent.host.HostFactCollector;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.agent.ingress.AcmeChallengeServer;
@@ -66,6 +70,7 @@ import org.personalcontainers.agent.server.SwarmResourceEndpoint;
 import org.personalcontainers.agent.status.HostConfigFingerprint;
 import org.personalcontainers.agent.status.StatusCollector;
 import org.personalcontainers.agent.status.StatusPoller;
+import org.personalcontainers.agent.status.StatusSnapshot;
 import org.personalcontainers.agent.status.TaskCountWatcher;
 import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
@@ -87,6 +92,7 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.gluster.host.StorageHealthProbe;
@@ -102,6 +108,7 @@ import org.personalcontainers.transport.identity.UnixGroups;
 /** A running agent. Wires its components together and owns its sockets. */
 final class Agent implements AutoCloseable {
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(25);
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(9);
 
   /**
    * How long firewall and glusterd facts are cached. A manual change to them can be reported this
@@ -131,6 +138,7 @@ final class Agent implements AutoCloseable {
   private final LinuxHost host;
   private final NetworkMonitor networkMonitor;
   private final DockerEventWatcher events;
+  private final HostFactCollector hostFacts;
   private final StatusPoller poller;
   private final UploadEndpoint uploads;
   private final MountMaintenanceLoop mountMaintenance;
@@ -180,8 +188,19 @@ final class Agent implements AutoCloseable {
     ManagerUnit manager =
         new ManagerUnit(
             new ProcessCommandRunner(List.of()), paths.managerEnabledLink(), host::unitsChanged);
+    this.hostFacts =
+        new HostFactCollector(
+            paths.root(), paths.dockerSocket(), new ProcessCommandRunner(List.of()));
     this.joinService =
-        new JoinService(paths, node, poller, revokedKeys::keys, manager, log, restart);
+        new JoinService(
+            paths,
+            node,
+            poller,
+            hostFacts::collectForJoin,
+            revokedKeys::keys,
+            manager,
+            log,
+            restart);
     AgentRouter router =
         createRouter(
             new AgentAuthorizer(new UnixGroups(paths.groupFile()), revokedKeys::keys), manager);
@@ -382,7 +401,7 @@ final class Agent implements AutoCloseable {
     ExecEndpoint exec = new ExecEndpoint(paths.dockerSocket());
     RequestHandler ingressProbe =
         new IngressProbeEndpoint(new IngressContainer(paths.dockerSocket()));
-    return metricsRoutes(new AgentRouter(authorizer))
+    return doctorRoutes(metricsRoutes(new AgentRouter(authorizer)))
         .route(Permission.EXECUTE, "POST /v1/exec", exec::start)
         .route(Permission.EXECUTE, "POST /v1/exec/input", exec::input)
         .route(Permission.OBSERVE, "GET /v1/node", request -> agentInfo())
@@ -431,6 +450,37 @@ final class Agent implements AutoCloseable {
         .route(Permission.ADMIT, "GET /v1/bootstrap-candidates", joinService::handleManagerRequest)
         .route(Permission.ADMIT, "POST /v1/claims", joinService::handleManagerRequest)
         .route(Permission.ADMIT, "POST /v1/admissions", joinService::handleManagerRequest);
+  }
+
+  private AgentRouter doctorRoutes(AgentRouter router) {
+    CommandRunner runner = new ProcessCommandRunner(List.of());
+    DiagnosticsEndpoint.Sources sources =
+        new DiagnosticsEndpoint.Sources(
+            this::currentStatus,
+            hostFacts::collect,
+            joinService::isMember,
+            () -> new NetworkDiagnostics(node, networkMonitor, paths.dockerSocket(), runner));
+    return router
+        .route(
+            Permission.DIAGNOSE,
+            "POST /v1/diagnostics",
+            new DiagnosticsEndpoint(node, paths.root(), runner, sources))
+        .route(
+            Permission.EXECUTE,
+            "GET /v1/support-files",
+            request -> new SupportFilesEndpoint(runner).handle(request));
+  }
+
+  private NodeStatus currentStatus() {
+    try {
+      Optional<StatusSnapshot> snapshot = poller.fresh(Duration.ZERO, STATUS_TIMEOUT);
+      if (snapshot.isPresent()) {
+        return snapshot.get().observation().status();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return NodeStatus.builder(node).build();
   }
 
   private AgentRouter metricsRoutes(AgentRouter router) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.agent.ingress.SwarmMemberReader;
@@ -18,12 +19,15 @@ import org.personalcontainers.agent.join.MembershipState;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.StatusSnapshot;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.CachedFact;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.transport.http.RateLimitFilter;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -41,9 +45,13 @@ final class JoinService implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration OBSERVE_TIMEOUT = Duration.ofSeconds(15);
 
+  /** A bootstrap requests the status several times within a few seconds. */
+  private static final Duration HOST_FACTS_TTL = Duration.ofSeconds(2);
+
   private final AgentPaths paths;
   private final NodeName node;
   private final StatusPoller poller;
+  private final CachedFact<HostFacts> hostFacts;
   private final Supplier<RevokedKeys> revokedKeys;
   private final ManagerUnit manager;
   private final Consumer<String> log;
@@ -69,6 +77,7 @@ final class JoinService implements AutoCloseable {
       AgentPaths paths,
       NodeName node,
       StatusPoller poller,
+      Supplier<HostFacts> hostFacts,
       Supplier<RevokedKeys> revokedKeys,
       ManagerUnit manager,
       Consumer<String> log,
@@ -77,6 +86,8 @@ final class JoinService implements AutoCloseable {
     this.paths = paths;
     this.node = node;
     this.poller = poller;
+    this.hostFacts =
+        new CachedFact<>(HOST_FACTS_TTL, System::nanoTime, () -> Fact.known(hostFacts.get()));
     this.revokedKeys = revokedKeys;
     this.manager = manager;
     this.log = log;
@@ -133,13 +144,17 @@ final class JoinService implements AutoCloseable {
         : node.value();
   }
 
-  /** Returns this node's status, for the plan preview that is shown before the node is admitted. */
+  /** Returns this node's status, for the plan preview and the checks before a bootstrap. */
   private Optional<String> observationJson() {
+    CompletableFuture<Fact<HostFacts>> facts =
+        CompletableFuture.supplyAsync(hostFacts, Thread::startVirtualThread)
+            .exceptionally(error -> Fact.unknown(error.toString()));
     try {
       return poller
           .fresh(Duration.ZERO, OBSERVE_TIMEOUT)
           .map(StatusSnapshot::observation)
-          .map(JoinService::toJson);
+          .map(JoinService::toJson)
+          .map(json -> facts.join().ifKnown().map(known -> known.attachTo(json)).orElse(json));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();
@@ -176,7 +191,7 @@ final class JoinService implements AutoCloseable {
     }
   }
 
-  private boolean isMember() {
+  boolean isMember() {
     return admittedName().filter(node::equals).isPresent();
   }
 

@@ -22,6 +22,8 @@ import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.TraceEvents;
+import org.personalcontainers.core.doctor.DiagnosticCheck;
+import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.ClusterName;
@@ -36,6 +38,7 @@ import org.personalcontainers.transport.http.ServerResponse;
 /** Tests the bootstrap against a stub agent and manager that follow docs/reference/api.md. */
 final class ClusterBootstrapTest {
   @TempDir Path directory;
+  private final List<DiagnosticResult> checks = new ArrayList<>();
   private final List<String> requests = new ArrayList<>();
   private final ApiFixture cluster = ApiFixture.of("three-fresh-nodes");
   private Optional<String> obstacle = Optional.empty();
@@ -175,6 +178,34 @@ final class ClusterBootstrapTest {
     assertEquals(
         List.of("total", "start manager", "dry run", "create cluster", "wait for convergence"),
         spans);
+  }
+
+  @Test
+  void failedHostCheckStopsBootstrapUnlessSkipped() throws IOException {
+    checks.add(
+        DiagnosticCheck.on(new NodeName("pi2"), "docker-config").failed("It is wrong.", "Fix it."));
+
+    CliResult blocked = run("", "cluster", "bootstrap", "--yes");
+
+    assertEquals(ExitCode.FAILURE, blocked.code());
+    assertTrue(
+        blocked.err().startsWith("error: docker-config on pi2: It is wrong.\n  Fix it.\n"),
+        blocked.err());
+    assertFalse(requests.contains("POST previewed spec"));
+    assertEquals(
+        ExitCode.SUCCESS, run("", "cluster", "bootstrap", "--yes", "--skip-checks").code());
+  }
+
+  @Test
+  void printsWarningOnceForAllNodesAndContinues() throws IOException {
+    for (String node : List.of("pi1", "pi2")) {
+      checks.add(DiagnosticCheck.on(new NodeName(node), "ufw").warning("It is on.", "Add rules."));
+    }
+
+    CliResult result = run("", "cluster", "bootstrap", "--yes");
+
+    assertEquals(ExitCode.SUCCESS, result.code());
+    assertEquals("warning: ufw on pi1, pi2: It is on.\n  Add rules.\n", result.err());
   }
 
   @Test
@@ -330,6 +361,7 @@ final class ClusterBootstrapTest {
                 new BootstrapMessages.Preview(
                     yaml,
                     PlanView.preview(cluster.cluster().lastPass().orElseThrow().input()),
-                    missing)));
+                    missing,
+                    checks)));
   }
 }

@@ -52,6 +52,7 @@ final class CommandSpecsTest {
           "ps",
           "show",
           "status",
+          "doctor",
           "top",
           "version");
 

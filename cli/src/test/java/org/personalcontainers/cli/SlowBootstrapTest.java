@@ -136,6 +136,7 @@ final class SlowBootstrapTest {
         new BootstrapMessages.Preview(
             yaml(),
             PlanView.preview(cluster.cluster().lastPass().orElseThrow().input()),
+            List.of(),
             List.of());
     return ServerResponse.json(JsonCodec.of(BootstrapMessages.Preview.class).write(preview));
   }

@@ -118,7 +118,8 @@ final class TerminalTest {
   void interruptedBootstrapSaysToRunItAgain() throws Exception {
     ApiFixture apiFixture = ApiFixture.of("three-fresh-nodes");
     PlanResponse plan = PlanView.preview(apiFixture.cluster().lastPass().orElseThrow().input());
-    BootstrapMessages.Preview preview = new BootstrapMessages.Preview("", plan, List.of());
+    BootstrapMessages.Preview preview =
+        new BootstrapMessages.Preview("", plan, List.of(), List.of());
     RequestHandler manager =
         request ->
             request.path().equals("/v1/bootstrap/plan")

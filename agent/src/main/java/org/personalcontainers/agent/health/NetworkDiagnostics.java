@@ -37,7 +37,7 @@ public record NetworkDiagnostics(
     List<DiagnosticResult> results = new ArrayList<>();
     probes.forEach((peer, probe) -> problem(peer, probe).ifPresent(results::add));
     if (results.isEmpty()) {
-      String message = self + " reaches the required ports of all other nodes.";
+      String message = "The required ports of all other nodes are reachable.";
       results.add(result(Outcome.PASSED, message, Optional.empty()));
     }
     return results;

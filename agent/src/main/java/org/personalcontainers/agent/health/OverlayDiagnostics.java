@@ -56,7 +56,7 @@ record OverlayDiagnostics(
       Optional<Target> target = findTarget();
       return target.isPresent()
           ? interpret(target.get(), probe(target.get()))
-          : skipped("No container on " + self + " shares an overlay network with another node.");
+          : skipped("No container shares an overlay network with another node.");
     } catch (IOException e) {
       return skipped("The overlay network cannot be tested on " + self + ": " + e.getMessage());
     }
@@ -160,7 +160,11 @@ record OverlayDiagnostics(
             .formatted(self, String.join(", ", nodes), target.network());
     return switch (delivery) {
       case ALL ->
-          result(PACKETS, Outcome.PASSED, "Packets of " + mtu + " bytes pass " + path + ".");
+          result(
+              PACKETS,
+              Outcome.PASSED,
+              "Packets of %s bytes reach other nodes on the network \"%s\"."
+                  .formatted(mtu, target.network()));
       case SMALL_ONLY ->
           failed(
               PACKETS,
@@ -181,7 +185,7 @@ record OverlayDiagnostics(
     String name = "The name " + target.dnsName();
     String task = "a task on %s in containers on %s.".formatted(target.tasks().firstKey(), self);
     return addresses.contains(target.firstTask().address())
-        ? result(NAMES, Outcome.PASSED, name + " resolves to " + task)
+        ? result(NAMES, Outcome.PASSED, "Service names resolve to tasks on other nodes.")
         : failed(
             NAMES,
             name + " does not resolve to " + task,

@@ -33,12 +33,14 @@ public final class AgentAuthorizer {
   public enum Permission {
     /** Read the node's status. */
     OBSERVE,
-    /** Execute steps, run commands in containers, and read the swarm join tokens. */
+    /** Execute steps, run commands in containers, and read the journals and swarm join tokens. */
     EXECUTE,
     /** Read the routing information that Traefik uses, and the targets of Prometheus. */
     ROUTES,
     /** Read metrics. */
     METRICS,
+    /** Run the checks and active probes of {@code pcctl cluster doctor}. */
+    DIAGNOSE,
     /** Bootstrap a cluster on this node. */
     BOOTSTRAP,
     /** Read the join key, and claim and admit pending nodes. */
@@ -60,7 +62,9 @@ public final class AgentAuthorizer {
   /** User certificates get no permissions here, because the managers authorize users. */
   private static Set<Permission> permissions(CertificateRole role) {
     return switch (role) {
-      case MANAGER -> EnumSet.of(Permission.OBSERVE, Permission.EXECUTE, Permission.METRICS);
+      case MANAGER ->
+          EnumSet.of(
+              Permission.OBSERVE, Permission.EXECUTE, Permission.METRICS, Permission.DIAGNOSE);
       case METRICS -> EnumSet.of(Permission.METRICS);
       case AGENT -> EnumSet.of(Permission.ROUTES);
       case USER -> EnumSet.noneOf(Permission.class);
@@ -75,7 +79,8 @@ public final class AgentAuthorizer {
       return EnumSet.of(Permission.OBSERVE, Permission.ADMIT);
     }
     return groups.isMember(user, OPERATOR_GROUP)
-        ? EnumSet.of(Permission.OBSERVE, Permission.BOOTSTRAP, Permission.METRICS)
+        ? EnumSet.of(
+            Permission.OBSERVE, Permission.BOOTSTRAP, Permission.METRICS, Permission.DIAGNOSE)
         : EnumSet.noneOf(Permission.class);
   }
 }

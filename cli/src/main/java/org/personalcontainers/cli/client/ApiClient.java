@@ -76,6 +76,11 @@ public final class ApiClient implements AutoCloseable {
     this(new ApiTransport.Direct(name, httpClient), _ -> {}, Duration.ZERO);
   }
 
+  /** Returns a client on the same connection that does not wait for a leader. */
+  public ApiClient withoutRetries() {
+    return new ApiClient(transport, warnings, Duration.ZERO);
+  }
+
   /** Returns the name of the server for use in messages. */
   public String name() {
     return transport.name();

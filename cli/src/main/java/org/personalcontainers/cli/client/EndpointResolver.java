@@ -92,6 +92,14 @@ public final class EndpointResolver {
         : Optional.empty();
   }
 
+  /** Returns whether this machine is a node, and the command names no other cluster. */
+  public boolean targetsThisNode(ParseResult args) {
+    return Files.exists(runDirectory.resolve(AGENT))
+        && !args.hasMatchedOption(CONTEXT)
+        && environment.variable(TokenTransport.TOKEN).isEmpty()
+        && environment.variable("PCCTL_CONTEXT").isEmpty();
+  }
+
   public ApiClient agent() {
     Path socket = runDirectory.resolve(AGENT);
     if (!Files.exists(socket)) {

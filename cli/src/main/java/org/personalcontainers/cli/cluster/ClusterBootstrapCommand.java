@@ -28,6 +28,7 @@ import org.personalcontainers.core.api.BootstrapMessages.Request;
 import org.personalcontainers.core.api.BootstrapMessages.Result;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,6 +41,7 @@ import picocli.CommandLine.ParseResult;
 final class ClusterBootstrapCommand implements CliCommand {
   private static final String FILE = "--file";
   private static final String TRACE = "--trace";
+  private static final String SKIP_CHECKS = "--skip-checks";
   private static final String KEY_LIMITS_UNCHANGED =
       "the cluster already exists, so the join key limits (--open, --ttl, --uses) were not"
           + " changed\n"
@@ -69,6 +71,8 @@ final class ClusterBootstrapCommand implements CliCommand {
                 "then asks for confirmation. If the command is interrupted, run it again.",
                 "Once the cluster is created, setup continues in the background.",
                 "",
+                "The host checks of pcctl cluster doctor run first. A failed check stops the command, and a warning does not.",
+                "",
                 "By default, more nodes can join with the key in join.yml for 24 hours after the"
                     + " bootstrap."),
             List.of(
@@ -84,6 +88,7 @@ final class ClusterBootstrapCommand implements CliCommand {
         .addOption(CliOptions.yes())
         .addOption(CliOptions.dryRun())
         .addOption(CliOptions.noWait())
+        .addOption(CliOptions.flag("Continue even if a host check fails", SKIP_CHECKS))
         .addOption(
             CliOptions.value("FILE", "Write a timing trace for https://ui.perfetto.dev", TRACE))
         .addOption(OutputFormat.option());
@@ -236,6 +241,7 @@ final class ClusterBootstrapCommand implements CliCommand {
       tables.forEach(table -> table.print(console.err()));
     }
     JoinKeyOptions.warnIfOpen(args, console);
+    reportChecks(new Checklist(preview.checks()), args, console);
     if (dryRun) {
       return ExitCode.SUCCESS;
     }
@@ -244,6 +250,21 @@ final class ClusterBootstrapCommand implements CliCommand {
       case NO -> ExitCode.FAILURE;
       case YES -> bootstrapAndWatch(manager, preview, trace, args, console);
     };
+  }
+
+  private static void reportChecks(Checklist checks, ParseResult args, CliConsole console) {
+    checks.describe(DiagnosticResult.Outcome.WARNING).forEach(console::warn);
+    List<String> failures = checks.describe(DiagnosticResult.Outcome.FAILED);
+    if (CliOptions.isSet(args, SKIP_CHECKS)) {
+      failures.forEach(console::warn);
+    } else if (!failures.isEmpty()) {
+      throw CliException.failed(
+              "a host check failed; no cluster was created\n"
+                  + "Fix the problem and run the command again. Other nodes report a fix within 30 seconds.\n"
+                  + "To continue anyway, add "
+                  + SKIP_CHECKS)
+          .withProblems(failures);
+    }
   }
 
   private static Preview sendDryRun(ApiClient manager, Request request) {

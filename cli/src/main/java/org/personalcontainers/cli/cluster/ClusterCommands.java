@@ -28,6 +28,7 @@ public final class ClusterCommands implements CommandGroup {
         new ClusterApprovalsCommand(),
         new ClusterApproveCommand(),
         new ClusterStatusCommand(),
+        new ClusterDoctorCommand(),
         new ClusterHistoryCommand(),
         new ClusterRollbackCommand(),
         new ClusterRecoverCommand());

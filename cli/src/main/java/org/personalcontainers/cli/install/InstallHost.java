@@ -50,7 +50,8 @@ final class InstallHost implements AutoCloseable {
       Optional<JoinFile> joinFile,
       List<String> changes,
       boolean needsReboot,
-      boolean hasUfw) {
+      boolean hasUfw,
+      List<String> warnings) {
     boolean hasPackages() {
       return !changes.contains("install the packages");
     }
@@ -111,7 +112,8 @@ final class InstallHost implements AutoCloseable {
           joinFile instanceof JoinFileResult.Valid(var file) ? Optional.of(file) : Optional.empty(),
           output.values("change"),
           !output.values("reboot").isEmpty(),
-          !output.values("ufw").isEmpty());
+          !output.values("ufw").isEmpty(),
+          output.values("warning"));
     } catch (InvalidValueException e) {
       throw CliException.failed(
           e.problem() + "\nTo change the host name, run: sudo hostnamectl set-hostname NAME");

@@ -413,6 +413,7 @@ final class SshInstallation implements AutoCloseable {
   }
 
   private void warn(Target target) {
+    target.facts().warnings().forEach(warning -> console.warn(target.label + ": " + warning));
     if (target.facts().hasUfw() && !target.isMember()) {
       console.warn(
           target.label

@@ -154,10 +154,39 @@ install_join_file() {
     rm "$files/join.yml"
 }
 
+# Prints the program that listens on a TCP port.
+listener() {
+    ss -Hltnp "sport = :$1" 2> /dev/null | sed -n '1s/.*users:(("\([^"]*\)".*/\1/p'
+}
+
+# The host checks of "pcctl cluster doctor" that matter before the agent is installed.
+check_new_node() {
+    conflict=$(tr -d '[:space:]' 2> /dev/null < /etc/docker/daemon.json |
+        grep -oE '"live-restore":true|"firewall-backend":"nftables"' | head -n 1)
+    [ -z "$conflict" ] || fail "Docker cannot run in swarm mode with $conflict" \
+        "remove the option from /etc/docker/daemon.json, then run: sudo systemctl restart docker"
+    for owner in 2377:dockerd 7946:dockerd 7670:java 7671:java 7672:java 7673:java 24007:glusterd; do
+        program=$(listener "${owner%:*}")
+        [ "${program:-${owner#*:}}" = "${owner#*:}" ] ||
+            fail "$program uses TCP port ${owner%:*}, which the cluster needs" "stop the program or change its port"
+    done
+    for port in 80 443; do
+        program=$(listener $port)
+        case $program in
+            '' | docker*) ;;
+            *) echo "warning: $program uses TCP port $port, so the ingress cannot start on this node" ;;
+        esac
+    done
+    [ ! -f /var/lib/docker/swarm/docker-state.json ] ||
+        echo "warning: Docker already belongs to a swarm; if it is no longer needed, run: sudo docker swarm leave --force"
+    [ -z "$(find /var/lib/glusterd/peers /var/lib/glusterd/vols -mindepth 1 -maxdepth 1 2> /dev/null)" ] ||
+        echo "warning: GlusterFS already has peers or volumes; to list them, run on the node: pcctl cluster doctor"
+}
+
 check() {
     echo "name: $(uname -n)"
     echo "address: $address"
-    print_cluster || true
+    print_cluster || check_new_node
     [ ! -S /run/personal-containers/manager.sock ] || echo "manager: running"
     [ ! -f $join_file ] || awk '{ print "join: " $0 }' $join_file
     has_packages || echo "change: install the packages"

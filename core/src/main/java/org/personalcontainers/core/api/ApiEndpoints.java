@@ -41,6 +41,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiEndpoint.Routing;
+import org.personalcontainers.core.doctor.DiagnosticReport;
+import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.health.HealthReport;
 
 /**
@@ -87,6 +89,32 @@ public final class ApiEndpoints {
       declare("GET", "/v1/health", "Get the health of the cluster and its findings")
           .role(VIEWER)
           .returns(HealthReport.class);
+  public static final ApiEndpoint<NoBody, DiagnosticReport> RUN_DIAGNOSTICS =
+      declare(
+              "POST",
+              "/v1/diagnostics",
+              "Run the host checks and active probes on all nodes; needs no quorum, and takes up to 35 seconds")
+          .role(ADMIN)
+          .routing(Routing.LOCAL)
+          .idempotent()
+          .returns(DiagnosticReport.class);
+  public static final ApiEndpoint<NoBody, SupportFiles> GET_SUPPORT_FILES =
+      declare(
+              "GET",
+              "/v1/support-files",
+              "Get the status, spec and events for a support bundle, without secrets")
+          .role(ADMIN)
+          .routing(Routing.LEADER_IF_CONNECTED)
+          .returns(SupportFiles.class);
+  public static final ApiEndpoint<NoBody, SupportFiles> GET_NODE_SUPPORT_FILES =
+      declare(
+              "GET",
+              "/v1/nodes/{node}/support-files",
+              "Get the logs and diagnostics of a node for a support bundle, without secrets")
+          .role(ADMIN)
+          .routing(Routing.LOCAL)
+          .parameters(NODE)
+          .returns(SupportFiles.class);
   public static final ApiEndpoint<NoBody, ApprovalList> LIST_APPROVALS =
       declare("GET", "/v1/approvals", "List pending approvals")
           .role(VIEWER)

@@ -3,6 +3,7 @@ package org.personalcontainers.core.api;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
@@ -61,9 +62,12 @@ public final class BootstrapMessages {
    * @param yaml the complete cluster spec with defaults; send it unchanged to bootstrap this
    *     cluster
    * @param missing the contacts in join.yml that have not sent a join request
+   * @param checks the host checks of the nodes; the bootstrap cannot complete if one has failed
    */
-  public record Preview(String yaml, PlanResponse plan, List<MissingNode> missing) {
+  public record Preview(
+      String yaml, PlanResponse plan, List<MissingNode> missing, List<DiagnosticResult> checks) {
     public Preview {
+      checks = List.copyOf(checks);
       missing = List.copyOf(missing);
     }
   }

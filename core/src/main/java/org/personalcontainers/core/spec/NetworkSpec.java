@@ -5,6 +5,9 @@ import java.util.SortedMap;
 
 /** The desired state of a network. */
 public sealed interface NetworkSpec {
+  /** The default subnet of the ingress network. */
+  Subnet INGRESS_SUBNET = Subnet.parse("172.20.20.0/24");
+
   NetworkName name();
 
   /** A network that spans all nodes. If it has no subnet, Docker chooses one. */

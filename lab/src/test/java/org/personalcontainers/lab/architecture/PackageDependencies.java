@@ -31,6 +31,7 @@ record PackageDependencies(String root) {
           Map.entry("agent.host", Set.of("agent.docker")),
           Map.entry("agent.ingress", Set.of("agent.docker", "agent.jobs")),
           Map.entry("agent.health", Set.of("agent.docker", "agent.host", "agent.usage")),
+          Map.entry("agent.doctor", Set.of("agent.health")),
           Map.entry("agent.join", Set.of()),
           Map.entry("agent.exec", Set.of("agent.docker")),
           Map.entry("agent.logs", Set.of("agent.docker")),
@@ -56,6 +57,7 @@ record PackageDependencies(String root) {
                   "manager.alerts",
                   "manager.certificates",
                   "manager.cluster",
+                  "manager.doctor",
                   "manager.encryption",
                   "manager.events",
                   "manager.exec",
@@ -190,6 +192,15 @@ record PackageDependencies(String root) {
                   "manager.reconciler",
                   "manager.stack",
                   "manager.status",
+                  "manager.store")),
+          Map.entry(
+              "manager.doctor",
+              Set.of(
+                  "manager.certificates",
+                  "manager.cluster",
+                  "manager.reconciler",
+                  "manager.registry",
+                  "manager.stack",
                   "manager.store")),
           Map.entry("manager.usage", Set.of()),
           Map.entry(

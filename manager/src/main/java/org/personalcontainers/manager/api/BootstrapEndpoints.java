@@ -28,8 +28,12 @@ public record BootstrapEndpoints(
   private BootstrapMessages.Preview plan(ApiRequest apiRequest, BootstrapMessages.Request body)
       throws InterruptedException {
     return switch (bootstrapper.dryRun(body.yaml())) {
-      case Bootstrapper.DryRunResult.Ready(String yaml, PlanningInput input, var missing) ->
-          new BootstrapMessages.Preview(yaml, preview.apply(input), missing);
+      case Bootstrapper.DryRunResult.Ready(
+              String yaml,
+              PlanningInput input,
+              var missing,
+              var checks) ->
+          new BootstrapMessages.Preview(yaml, preview.apply(input), missing, checks);
       case Bootstrapper.DryRunResult.Rejected(var rejection) -> throw toException(rejection);
     };
   }

@@ -20,6 +20,7 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.DockerVolumeSource;
+import org.personalcontainers.manager.doctor.ClusterDoctor;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.exec.ExecRelay;
 import org.personalcontainers.manager.health.HealthMonitor;
@@ -128,6 +129,10 @@ public final class ManagerApi implements RequestHandler {
                 new UserService(users, passwords),
                 new TokenService(users, passwords),
                 dependencies.ca())
+            .all());
+    routes.addAll(
+        new DoctorEndpoints(
+                new ClusterDoctor(context, dependencies.agents()), new ApiRouter(routes))
             .all());
     return List.copyOf(routes);
   }

@@ -57,7 +57,7 @@ public final class RequiredCertificates {
   }
 
   /** Returns the host names that no running stack serves on a public entry point. */
-  static SortedSet<CertificateDomain> internalOnly(
+  public static SortedSet<CertificateDomain> internalOnly(
       PlanningInput input, StackRepository stackRepository) {
     List<RenderedStack> stacks = stacks(input, stackRepository);
     SortedSet<CertificateDomain> names = names(stacks, TraefikHostNames::internalNames);

@@ -5,11 +5,16 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.doctor.DiagnosticRequest;
+import org.personalcontainers.core.doctor.HostChecks;
+import org.personalcontainers.core.doctor.HostFacts;
+import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -153,6 +158,22 @@ record BootstrapProposal(
             instanceof Observation.Reachable(var status, var _)
         ? status.machine().ifKnown().map(MachineStatus::addresses)
         : Optional.empty();
+  }
+
+  /** Runs the host checks on the facts that the nodes sent with their join requests. */
+  List<DiagnosticResult> checkHosts() {
+    List<DiagnosticResult> results = new ArrayList<>();
+    for (NodeName name : spec.nodes().keySet()) {
+      Optional<String> reported = candidates.require(name).observation();
+      Optional<HostFacts> facts = reported.flatMap(HostFacts::attachedTo);
+      if (facts.isPresent()
+          && parseObservation(reported) instanceof Observation.Reachable(var status, var _)) {
+        results.addAll(
+            new HostChecks(status, facts.get(), DiagnosticRequest.of(spec, name), false)
+                .evaluate());
+      }
+    }
+    return results;
   }
 
   /** Returns the observations that the nodes sent with their join requests. */

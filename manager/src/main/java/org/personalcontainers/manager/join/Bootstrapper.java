@@ -15,6 +15,7 @@ import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
+import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -109,9 +110,14 @@ public final class Bootstrapper {
   /** The result of a dry run. */
   public sealed interface DryRunResult {
     /** Bootstrap is possible, without the nodes that join.yml lists but that are missing. */
-    record Ready(String yaml, PlanningInput input, List<BootstrapMessages.MissingNode> missing)
+    record Ready(
+        String yaml,
+        PlanningInput input,
+        List<BootstrapMessages.MissingNode> missing,
+        List<DiagnosticResult> checks)
         implements DryRunResult {
       public Ready {
+        checks = List.copyOf(checks);
         missing = List.copyOf(missing);
       }
     }
@@ -132,7 +138,10 @@ public final class Bootstrapper {
           ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
       ClusterState first = deployStacks.apply(blank).state();
       return new DryRunResult.Ready(
-          fullYaml, first.planningInput(draft.observations()), draft.report().missing());
+          fullYaml,
+          first.planningInput(draft.observations()),
+          draft.report().missing(),
+          draft.checkHosts());
     } catch (BootstrapException e) {
       return new DryRunResult.Rejected(e.rejection());
     }

@@ -18,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.doctor.HostFacts;
+import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.spec.NodeName;
@@ -100,6 +102,32 @@ class BootstrapperTest {
                 Optional.empty(),
                 Optional.of(1))),
         keys.list());
+  }
+
+  @Test
+  void dryRunChecksHostFactsOfJoinRequest() {
+    agent.setStatus(NodeStatus.builder(new NodeName("pi1")).build());
+    List<HostFacts.Listener> listeners = List.of(new HostFacts.Listener("2377/tcp", "nginx"));
+    agent.setHostFacts(
+        new HostFacts(
+            Fact.unknown("starting"),
+            Fact.known(listeners),
+            Fact.known(List.of()),
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty()));
+
+    var ready =
+        assertInstanceOf(
+            Bootstrapper.DryRunResult.Ready.class, bootstrapper().dryRun(Optional.empty()));
+
+    assertEquals(
+        List.of("ports-in-use"),
+        ready.checks().stream()
+            .filter(result -> result.outcome() == DiagnosticResult.Outcome.FAILED)
+            .map(DiagnosticResult::check)
+            .toList());
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.JoinKey;
@@ -43,6 +44,10 @@ final class FakeLocalAgent implements LocalAgentClient {
   void setStatus(NodeStatus status) {
     byte[] json = AgentProtocol.write(new Observation.Reachable(status, List.of()));
     observation = Optional.of(new String(json, StandardCharsets.UTF_8));
+  }
+
+  void setHostFacts(HostFacts facts) {
+    observation = observation.map(facts::attachTo);
   }
 
   private void failIfScheduled() throws IOException {

@@ -30,7 +30,7 @@ import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 /** Parses the {@code networks} section. The ingress network is always added. */
 final class NetworksParser {
   static final String INGRESS_NETWORK = "proxy_traefik";
-  static final Subnet INGRESS_SUBNET = Subnet.parse("172.20.20.0/24");
+  static final Subnet INGRESS_SUBNET = NetworkSpec.INGRESS_SUBNET;
 
   static final SpecSection<NetworkSpec> KEYS = new SpecSection<>();
 

@@ -1,0 +1,137 @@
+package org.personalcontainers.agent.doctor;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.personalcontainers.agent.health.NetworkDiagnostics;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.doctor.DiagnosticCheck;
+import org.personalcontainers.core.doctor.DiagnosticReport;
+import org.personalcontainers.core.doctor.DiagnosticRequest;
+import org.personalcontainers.core.doctor.HostChecks;
+import org.personalcontainers.core.doctor.HostFacts;
+import org.personalcontainers.core.health.DiagnosticResult;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.http.ServerRequest;
+import org.personalcontainers.transport.http.ServerResponse;
+
+/**
+ * {@code POST /v1/diagnostics}: runs the host checks and the active probes in parallel. Without a
+ * {@link DiagnosticRequest} in the body, it checks what the node itself knows about the cluster.
+ */
+public final class DiagnosticsEndpoint implements RequestHandler {
+  private static final Duration VOLUME_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration DNS_TIMEOUT = Duration.ofSeconds(6);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(22);
+  private static final String REGISTRY = "registry-1.docker.io";
+
+  private final NodeName node;
+  private final CommandRunner runner;
+  private final Sources sources;
+  private final VolumeWriteProbe volumes;
+
+  /**
+   * The other parts of the agent.
+   *
+   * @param member whether the node belongs to a cluster
+   * @param network probes the connections to the other nodes
+   */
+  public record Sources(
+      Supplier<NodeStatus> status,
+      Supplier<HostFacts> facts,
+      Supplier<Boolean> member,
+      Supplier<NetworkDiagnostics> network) {}
+
+  public DiagnosticsEndpoint(NodeName node, Path root, CommandRunner runner, Sources sources) {
+    this.node = node;
+    this.runner = runner;
+    this.sources = sources;
+    this.volumes = new VolumeWriteProbe(node, root, runner, VOLUME_TIMEOUT);
+  }
+
+  @Override
+  public ServerResponse handle(ServerRequest request) {
+    try {
+      Optional<DiagnosticRequest> expected =
+          Optional.of(request.body())
+              .filter(body -> body.length > 0)
+              .map(JsonCodec.of(DiagnosticRequest.class)::read);
+      return ServerResponse.json(
+          JsonCodec.of(DiagnosticReport.class)
+              .write(new DiagnosticReport(List.of(node), run(expected))));
+    } catch (DecodeException e) {
+      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid request body: " + e.getMessage());
+    }
+  }
+
+  private List<DiagnosticResult> run(Optional<DiagnosticRequest> request) {
+    NodeStatus status = sources.status().get();
+    boolean member = sources.member().get();
+    DiagnosticRequest expected = request.orElseGet(() -> DiagnosticRequest.withoutSpec(status));
+    List<CompletableFuture<List<DiagnosticResult>>> probes = new ArrayList<>();
+    probes.add(
+        start(
+            "host",
+            () -> new HostChecks(status, sources.facts().get(), expected, member).evaluate()));
+    probes.add(start("dns", () -> List.of(resolveRegistry())));
+    if (member) {
+      probes.add(start("ports", sources.network().get()::ports));
+      probes.add(start("overlay", sources.network().get()::overlay));
+      expected
+          .mounts()
+          .forEach(mount -> probes.add(probeVolume(status, mount).thenApply(List::of)));
+    }
+    return probes.stream().flatMap(probe -> probe.join().stream()).toList();
+  }
+
+  private CompletableFuture<List<DiagnosticResult>> start(
+      String name, Supplier<List<DiagnosticResult>> probe) {
+    DiagnosticCheck check = DiagnosticCheck.on(node, name);
+    String remedy = "Check the load of the node, and run the command again.";
+    return CompletableFuture.supplyAsync(probe, Thread::startVirtualThread)
+        .completeOnTimeout(
+            List.of(check.warning("The checks did not finish in time.", remedy)),
+            PROBE_TIMEOUT.toSeconds(),
+            TimeUnit.SECONDS);
+  }
+
+  /** Writes only to a mount that the agent has observed, whatever the client requests. */
+  private CompletableFuture<DiagnosticResult> probeVolume(NodeStatus status, HostPath mount) {
+    DiagnosticCheck check = DiagnosticCheck.on(node, "volume");
+    String remedy = "To see why, run: pcctl volume ls";
+    return switch (status.mounts().map(mounts -> mounts.containsKey(mount))) {
+      case Fact.Known<Boolean>(Boolean mounted) when mounted -> volumes.start(mount);
+      case Fact.Known<Boolean> _ ->
+          CompletableFuture.completedFuture(check.failed(mount + " is not mounted.", remedy));
+      case Fact.Unknown<Boolean>(String reason) ->
+          CompletableFuture.completedFuture(
+              check.warning("Cannot check " + mount + ": " + reason + ".", remedy));
+    };
+  }
+
+  /** Uses getent, because a lookup in the JVM is cached and has no timeout. */
+  private DiagnosticResult resolveRegistry() {
+    DiagnosticCheck check = DiagnosticCheck.on(node, "dns");
+    return runner.run(DNS_TIMEOUT, List.of("getent", "ahosts", REGISTRY))
+                instanceof CommandRunner.Exited exited
+            && exited.exitCode() == 0
+        ? check.passed("The name " + REGISTRY + " resolves.")
+        : check.warning(
+            "The name "
+                + REGISTRY
+                + " does not resolve, so images cannot be pulled from Docker Hub.",
+            "Check the name servers in /etc/resolv.conf. Ignore this if the cluster has no internet access.");
+  }
+}

@@ -1,0 +1,204 @@
+package org.personalcontainers.cli.cluster;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.personalcontainers.cli.client.AgentSocketEndpoints;
+import org.personalcontainers.cli.client.ApiClient;
+import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.command.CliCommand;
+import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.command.HelpPage;
+import org.personalcontainers.cli.output.FindingLines;
+import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.doctor.DiagnosticCheck;
+import org.personalcontainers.core.doctor.DiagnosticReport;
+import org.personalcontainers.core.doctor.SupportFiles;
+import org.personalcontainers.core.health.DiagnosticResult;
+import org.personalcontainers.core.health.HealthReport;
+import org.personalcontainers.core.health.HealthState;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.NodeName;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code pcctl cluster doctor}. */
+final class ClusterDoctorCommand implements CliCommand {
+  private static final String LOCAL = "--local";
+  private static final String BUNDLE = "--bundle";
+  private static final DiagnosticCheck MANAGER = DiagnosticCheck.ofCluster("manager");
+
+  @Override
+  public String name() {
+    return "doctor";
+  }
+
+  @Override
+  public String summary() {
+    return "Check the nodes, the network, the volumes and the ingress";
+  }
+
+  @Override
+  public CommandSpec spec() {
+    return HelpPage.of(
+            this,
+            "pcctl cluster doctor [--local] [--bundle FILE] [OPTIONS]",
+            List.of(
+                "Checks the configuration of each node, and tests the ports between nodes, the overlay network, the volumes, DNS and the ingress.",
+                "Then shows the health findings. Exits with code 1 if a check fails or the cluster is not healthy.",
+                "",
+                "Needs the admin role, but no quorum. Before the bootstrap, or if no manager responds, it checks only the node on which it runs."),
+            List.of(
+                "pcctl cluster doctor",
+                "pcctl cluster doctor --local",
+                "pcctl cluster doctor --bundle support.zip"))
+        .addOption(CliOptions.flag("Check only this node, without a manager", LOCAL))
+        .addOption(
+            CliOptions.value(
+                "FILE",
+                "Also write a ZIP archive with the status and logs, without secrets",
+                BUNDLE))
+        .addOption(OutputFormat.option())
+        .addOption(EndpointResolver.option());
+  }
+
+  @Override
+  public ExitCode run(ParseResult args, CliConsole console) {
+    OutputFormat format = OutputFormat.of(args);
+    if (format == OutputFormat.TABLE && console.isTerminal()) {
+      console.err().println("Running the checks. This can take 30 seconds.");
+      console.err().flush();
+    }
+    EndpointResolver resolver = new EndpointResolver(console);
+    if (CliOptions.isSet(args, LOCAL)) {
+      return checkNode(resolver, Optional.empty(), args, console);
+    }
+    boolean onNode = resolver.targetsThisNode(args);
+    Optional<ApiClient> found =
+        onNode ? resolver.findManager(args) : Optional.of(resolver.manager(args));
+    if (found.isEmpty()) {
+      return checkNode(resolver, Optional.empty(), args, console);
+    }
+    try (ApiClient manager = found.get().withoutRetries()) {
+      DiagnosticReport report;
+      try {
+        report = manager.send(ApiEndpoints.RUN_DIAGNOSTICS);
+      } catch (CliException e) {
+        if (e.code() != ExitCode.UNREACHABLE) {
+          throw e;
+        }
+        if (!onNode) {
+          throw e.withHint(
+              "To check a node without a manager, run there: pcctl cluster doctor --local");
+        }
+        return checkNode(resolver, Optional.of(e), args, console);
+      }
+      return reportCluster(manager, report, args, console);
+    }
+  }
+
+  private static ExitCode reportCluster(
+      ApiClient manager, DiagnosticReport report, ParseResult args, CliConsole console) {
+    List<DiagnosticResult> results = new ArrayList<>(report.results());
+    Optional<HealthReport> health = Optional.empty();
+    try {
+      health = Optional.of(manager.send(ApiEndpoints.GET_HEALTH));
+    } catch (CliException e) {
+      results.add(
+          MANAGER.failed(
+              "Cannot get the health findings: " + firstLine(e) + ".",
+              "Start the managers that are down, then run: pcctl cluster status"));
+    }
+    return finish(
+        new DoctorResult(results, health),
+        bundle -> {
+          bundle.add("cluster", () -> manager.send(ApiEndpoints.GET_SUPPORT_FILES));
+          for (NodeName node : report.nodes()) {
+            bundle.add(
+                "nodes/" + node,
+                () ->
+                    manager.send(
+                        ApiEndpoints.GET_NODE_SUPPORT_FILES.with(ApiParameters.NODE, node)));
+          }
+        },
+        args,
+        console);
+  }
+
+  private static ExitCode checkNode(
+      EndpointResolver resolver,
+      Optional<CliException> managerError,
+      ParseResult args,
+      CliConsole console) {
+    try (ApiClient agent = resolver.agent()) {
+      BootstrapMessages.Candidates node = agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS);
+      List<DiagnosticResult> results =
+          new ArrayList<>(agent.send(AgentSocketEndpoints.RUN_DIAGNOSTICS).results());
+      if (node.membership().isEmpty()) {
+        results.add(
+            MANAGER.skipped("This node is not in a cluster yet, so only this node was checked."));
+      } else if (managerError.isPresent()) {
+        results.add(
+            MANAGER.failed(
+                "Only this node was checked: " + firstLine(managerError.get()) + ".",
+                "Run the command on another manager node. To check this node's manager, run: systemctl status personal-containers-manager"));
+      } else {
+        results.add(MANAGER.skipped("Only this node was checked. A manager can check all nodes."));
+      }
+      return finish(
+          new DoctorResult(results, Optional.empty()),
+          bundle -> bundle.add("nodes/" + node.self(), () -> localSupportFiles(agent)),
+          args,
+          console);
+    }
+  }
+
+  private static SupportFiles localSupportFiles(ApiClient agent) {
+    try {
+      return agent.send(AgentSocketEndpoints.GET_SUPPORT_FILES);
+    } catch (CliException e) {
+      throw e.withHint("Without a manager, only root can read the logs. Use sudo.");
+    }
+  }
+
+  private static String firstLine(CliException error) {
+    return String.valueOf(error.getMessage()).lines().findFirst().orElse("");
+  }
+
+  private static ExitCode finish(
+      DoctorResult result, Consumer<SupportBundle> addFiles, ParseResult args, CliConsole console) {
+    Checklist checklist = new Checklist(result.results());
+    if (OutputFormat.of(args) == OutputFormat.TABLE) {
+      console.out().print(checklist.text());
+      result.health().ifPresent(health -> printHealth(health, console));
+    } else {
+      new ResponseOutput<>(JsonCodec.of(DoctorResult.class), result, List.of())
+          .print(console.out(), OutputFormat.of(args));
+    }
+    if (args.hasMatchedOption(BUNDLE)) {
+      console.out().flush();
+      SupportBundle bundle = new SupportBundle(console, checklist);
+      addFiles.accept(bundle);
+      bundle.write(Path.of(args.matchedOptionValue(BUNDLE, "")));
+    }
+    boolean unhealthy =
+        result.health().filter(report -> report.health() != HealthState.HEALTHY).isPresent();
+    return checklist.hasFailure() || unhealthy ? ExitCode.FAILURE : ExitCode.SUCCESS;
+  }
+
+  private static void printHealth(HealthReport health, CliConsole console) {
+    console
+        .out()
+        .print("Health:   " + health.health() + (health.findings().isEmpty() ? "\n" : "\n\n"));
+    FindingLines.table(health).print(console.out());
+  }
+}

@@ -1,0 +1,70 @@
+package org.personalcontainers.core.doctor;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedSet;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.json.JsonText;
+import org.personalcontainers.core.json.JsonValue;
+import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.MachineStatus;
+
+/**
+ * What the host checks need in addition to the node's status.
+ *
+ * @param swarmConflicts the Docker options that are incompatible with swarm mode
+ * @param listeners the listening sockets
+ * @param routes the IPv4 routes
+ * @param ufwUnconfigured whether ufw is enabled and has no rule for the cluster
+ * @param ipvsMissing true only if the module is known to be missing
+ * @param clock according to the kernel, whichever time service runs
+ */
+public record HostFacts(
+    Fact<SortedSet<String>> swarmConflicts,
+    Fact<List<Listener>> listeners,
+    Fact<List<Route>> routes,
+    boolean ufwUnconfigured,
+    boolean ipvsMissing,
+    Optional<MachineStatus.ClockSync> clock,
+    Optional<String> glusterVersion) {
+  /**
+   * A listening socket.
+   *
+   * @param port such as {@code 2377/tcp}
+   */
+  public record Listener(String port, String program) {}
+
+  /**
+   * A route.
+   *
+   * @param dockerBridge whether Docker created the device
+   */
+  public record Route(Subnet destination, String device, boolean dockerBridge) {}
+
+  /** The part of a join request's status that an observation does not have. */
+  public record Attachment(Optional<HostFacts> hostFacts) {}
+
+  /** Adds these facts to an encoded observation. Readers of the observation ignore them. */
+  public String attachTo(String observation) {
+    SequencedMap<String, JsonValue> fields =
+        new LinkedHashMap<>(
+            ((JsonValue.Fields) JsonText.parse(observation.getBytes(UTF_8))).fields());
+    fields.put("hostFacts", JsonCodec.of(HostFacts.class).toTree(this));
+    return JsonText.compact(new JsonValue.Fields(fields));
+  }
+
+  /** Returns empty if the observation has no valid facts. */
+  public static Optional<HostFacts> attachedTo(String observation) {
+    try {
+      return JsonCodec.large(Attachment.class).read(observation.getBytes(UTF_8)).hostFacts();
+    } catch (DecodeException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,15 @@
+package org.personalcontainers.core.doctor;
+
+import java.util.SortedMap;
+import org.personalcontainers.core.spec.SortedCopies;
+
+/**
+ * Files for a support bundle, without secrets.
+ *
+ * @param files the text of each file, by name
+ */
+public record SupportFiles(SortedMap<String, String> files) {
+  public SupportFiles {
+    files = SortedCopies.copy(files);
+  }
+}
