@@ -49,6 +49,16 @@ final class ElectionRetryTest {
   }
 
   @Test
+  void clusterStatusGivesUpEarly() throws IOException {
+    failures = Integer.MAX_VALUE;
+
+    CliResult result = run(ErrorCode.NO_LEADER, "/v1/status", "cluster status");
+
+    assertTrue(result.err().contains("error: election"), result::toString);
+    assertTrue(attempts.get() <= 15, "two attempts per second for 7s: " + attempts);
+  }
+
+  @Test
   void retriesChangeThatWasNotApplied() throws IOException {
     run(
         ErrorCode.NO_LEADER,

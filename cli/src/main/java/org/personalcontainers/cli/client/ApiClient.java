@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliMessageFormatter;
@@ -46,6 +49,7 @@ public final class ApiClient implements AutoCloseable {
   /** Covers an election with a split vote, and the new leader's first observations. */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
+  private static final Duration MIN_ATTEMPT_TIME = Duration.ofSeconds(2);
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
   /** A short wait is normal, for example for the first leader of a new cluster. */
@@ -107,7 +111,19 @@ public final class ApiClient implements AutoCloseable {
 
   /** Sends a request and returns the decoded response. Throws {@link CliException} on an error. */
   public <R> R send(ApiCall<?, R> call) {
-    R response = read(requireSuccess(exchange(call)).body(), call.endpoint().responseType());
+    return decodeResponse(call, exchange(call));
+  }
+
+  /** Like {@link #send(ApiCall)}, with one time limit for the request and its retries. */
+  public <R> R sendWithin(Duration limit, ApiCall<?, R> call) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    Duration retryFor = Collections.min(List.of(retryTimeout, limit.minus(MIN_ATTEMPT_TIME)));
+    return decodeResponse(
+        call, exchange(call, retryFor, () -> Duration.ofNanos(deadline - System.nanoTime())));
+  }
+
+  private <R> R decodeResponse(ApiCall<?, R> call, ClientResponse received) {
+    R response = read(requireSuccess(received).body(), call.endpoint().responseType());
     if (response instanceof ClusterStatus status) {
       transport.updateManagers(status);
     }
@@ -180,16 +196,21 @@ public final class ApiClient implements AutoCloseable {
   }
 
   private ClientResponse exchange(ApiCall<?, ?> call) {
+    return exchange(call, retryTimeout, () -> TIMEOUT);
+  }
+
+  private ClientResponse exchange(
+      ApiCall<?, ?> call, Duration retryFor, Supplier<Duration> timeout) {
     byte[] body = body(call);
     RequestTarget target = new RequestTarget(call.path(), call.query());
     boolean repeatable =
         call.endpoint().idempotent()
             || "true".equals(call.query().get(ApiParameters.DRY_RUN.name()));
-    long deadline = System.nanoTime() + retryTimeout.toNanos();
+    long deadline = System.nanoTime() + retryFor.toNanos();
     for (int retries = 0; ; retries++) {
       String method = call.endpoint().method();
       try {
-        ClientResponse response = transport.call(method, target.toString(), body, TIMEOUT);
+        ClientResponse response = transport.call(method, target.toString(), body, timeout.get());
         if (!canRetry(response, repeatable) || System.nanoTime() - deadline >= 0) {
           return response;
         }
@@ -203,7 +224,7 @@ public final class ApiClient implements AutoCloseable {
       }
       if (retries >= SILENT_RETRIES) {
         warnings.accept(
-            "the leader is unavailable; retrying for up to " + retryTimeout.toSeconds() + "s");
+            "the leader is unavailable; retrying for up to " + retryFor.toSeconds() + "s");
       }
       UnreachableRetry.pause(RETRY_DELAY);
     }

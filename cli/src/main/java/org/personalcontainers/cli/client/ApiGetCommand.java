@@ -20,6 +20,10 @@ public interface ApiGetCommand<T> extends CliCommand {
 
   List<TextTable> tables(T response);
 
+  default T send(ApiClient client, ApiCall<NoBody, T> request) {
+    return client.send(request);
+  }
+
   default ExitCode exitCode(T response) {
     return ExitCode.SUCCESS;
   }
@@ -29,7 +33,7 @@ public interface ApiGetCommand<T> extends CliCommand {
     OutputFormat format = OutputFormat.of(args);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       ApiCall<NoBody, T> request = request(args);
-      T response = client.send(request);
+      T response = send(client, request);
       new ResponseOutput<>(
               JsonCodec.large(request.endpoint().responseType()), response, tables(response))
           .print(console.out(), format);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +78,8 @@ final class FailoverTransport implements ApiTransport {
   @Override
   public ClientResponse call(String method, String path, byte[] body, Duration timeout)
       throws IOException {
-    Duration connectTimeout = urls.size() > 1 ? CONNECT_TIMEOUT : timeout;
+    Duration connectTimeout =
+        urls.size() > 1 ? Collections.min(List.of(CONNECT_TIMEOUT, timeout.dividedBy(4))) : timeout;
     List<String> errors = new ArrayList<>();
     Optional<ClientResponse> rejection = Optional.empty();
     for (String url : urls) {

@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.cluster;
 
+import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
 import org.personalcontainers.cli.change.StatusTables;
@@ -24,6 +25,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl cluster status}. */
 final class ClusterStatusCommand implements ApiGetCommand<ClusterStatus> {
   private static final String WATCH = "--watch";
+
+  /** An operator needs an answer quickly, even if it is that the manager does not respond. */
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(9);
 
   @Override
   public String name() {
@@ -56,6 +60,11 @@ final class ClusterStatusCommand implements ApiGetCommand<ClusterStatus> {
   @Override
   public ApiCall<NoBody, ClusterStatus> request(ParseResult args) {
     return ApiEndpoints.GET_STATUS.call();
+  }
+
+  @Override
+  public ClusterStatus send(ApiClient client, ApiCall<NoBody, ClusterStatus> request) {
+    return client.sendWithin(TIME_LIMIT, request);
   }
 
   @Override

@@ -49,6 +49,7 @@ record DataDirectory(
     new LogDamageCheck(directory, new LogDirectory(logPath))
         .run(snapshots.getCurrentSnapshotIndex(), exporter.exportedIndex());
     LogDirectory log = LogDirectory.open(logPath);
+    log.removeInvalidLock(LocalMembershipService.toAtomix(settings.self()).id());
     RaftStorage storage = log.storage(settings.limits(), snapshots);
     MembershipFiles membershipFiles = new MembershipFiles(directory);
     membershipFiles.repair(storage, log.isUsed() || snapshots.newest().isPresent());

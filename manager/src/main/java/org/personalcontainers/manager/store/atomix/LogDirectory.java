@@ -6,6 +6,7 @@ import io.atomix.storage.StorageLevel;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,14 +45,25 @@ record LogDirectory(Path directory) {
   /**
    * Removes leftovers of a crash. A member killed while creating a segment leaves it without a
    * header, and Atomix would never start again. Nothing in it was acknowledged, because the first
-   * fsync of a segment includes the header. The Atomix lock file can be left empty in the same way;
-   * {@link MemberMetadata} provides the lock instead.
+   * fsync of a segment includes the header.
    */
   private void cleanUp() throws IOException {
-    Files.deleteIfExists(directory.resolve("." + PREFIX + ".lock"));
+
     Optional<Path> newest = newestSegment();
     if (newest.isPresent() && lacksHeader(newest.get())) {
       delete(newest.get());
+    }
+  }
+
+  /**
+   * A crash can leave the Atomix lock file empty; {@link MemberMetadata} provides the lock instead.
+   * An intact file is kept, because Atomix cannot create it again on a full disk.
+   */
+  void removeInvalidLock(String owner) throws IOException {
+    Path lock = directory.resolve("." + PREFIX + ".lock");
+    if (Files.exists(lock)
+        && !Files.readString(lock, StandardCharsets.ISO_8859_1).contains(owner)) {
+      Files.delete(lock);
     }
   }
 

@@ -7,8 +7,10 @@ import io.atomix.raft.cluster.impl.RaftClusterContext;
 import io.atomix.raft.cluster.impl.RaftMemberContext;
 import io.atomix.raft.impl.RaftContext;
 import io.atomix.raft.storage.log.RaftLogReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.MemberAddress;
@@ -32,6 +35,12 @@ final class RaftNode
   private static final long NEVER = -1;
   private static final int CLOSE_TIMEOUT_SECONDS = 10;
   private static final int JOIN_RETRY_MILLIS = 500;
+  private static final Duration FREE_SPACE_POLL_INTERVAL = Duration.ofSeconds(2);
+
+  /**
+   * Enough for several segments and snapshots, so that a restart is not suspended again at once.
+   */
+  private static final long RESUME_FREE_BYTES = 8 << 20;
 
   private final RaftSettings settings;
   private final RaftTransport transport;
@@ -45,6 +54,7 @@ final class RaftNode
   private volatile @Nullable StoreStateMachine stateMachine;
   private volatile long leaderTerm = NEVER;
   private volatile boolean closed;
+  private final AtomicBoolean suspended = new AtomicBoolean();
   private boolean promotionRequested;
 
   /** The documents of the previous run, until this member applies an entry . */
@@ -116,7 +126,7 @@ final class RaftNode
         .getThreadContext()
         .schedule(settings.timing().electionTimeout(), this::readExportIfLeaderless);
     CompletableFuture<?> ignored =
-        new DiskRollbackCheck(raft(), dataDirectory, fatalHandler)
+        new DiskRollbackCheck(raft(), dataDirectory, this::fatal)
             .run(protocol, addressBook.others(settings.self()))
             .whenComplete((ignoredResult, error) -> bootstrapOrJoin());
   }
@@ -137,6 +147,9 @@ final class RaftNode
    * joined.
    */
   private void bootstrapOrJoin() {
+    if (suspended.get()) {
+      return;
+    }
     CompletableFuture<?> ignored =
         switch (dataDirectory.metadata().origin()) {
           case BOOTSTRAPPED ->
@@ -264,6 +277,9 @@ final class RaftNode
   RaftRole role() {
     RaftContext raft = raft();
     long term = raft.getTerm();
+    if (suspended.get()) {
+      return new RaftRole.NoLeader(term);
+    }
     return leaderTerm == term
         ? new RaftRole.Leader(term)
         : leader()
@@ -282,6 +298,9 @@ final class RaftNode
   }
 
   StoreResult submit(RaftCommand command) throws InterruptedException {
+    if (suspendIfDiskFull()) {
+      return new StoreResult.NotLeader(Optional.empty());
+    }
     byte[] bytes = command.encode();
     int max = settings.limits().maxCommandBytes();
     return bytes.length > max
@@ -337,6 +356,10 @@ final class RaftNode
   @Override
   public void flush() {
     raft().getLogWriter().flush();
+    // Atomix ignores a partial write, so an entry on a full disk must not be acknowledged.
+    if (suspendIfDiskFull()) {
+      throw new IllegalStateException("the disk of the Raft log is full");
+    }
   }
 
   @Override
@@ -352,9 +375,48 @@ final class RaftNode
 
   @Override
   public void fatal(String message, Throwable cause) {
-    if (!closed) {
+    if (!closed && !suspendIfDiskFull()) {
       fatalHandler.onFatalError(message, cause);
     }
+  }
+
+  /**
+   * On a full disk, stops taking part in Raft until the process restarts, and returns true. The
+   * documents stay readable, so that the manager can report the problem. The restart happens when
+   * there is free space again.
+   */
+  private boolean suspendIfDiskFull() {
+    if (freeBytes() < settings.limits().minFreeBytes() && suspended.compareAndSet(false, true)) {
+      System.err.println(
+          "the disk of "
+              + settings.directory()
+              + " is full; the manager is read-only until space is freed");
+      transport.close();
+      changes.notifyListeners();
+      Thread.startVirtualThread(this::restartWhenSpaceIsFree);
+    }
+    return suspended.get();
+  }
+
+  private void restartWhenSpaceIsFree() {
+    try {
+      execute(() -> raft().transition(Role.INACTIVE));
+      while (!closed && freeBytes() - RESUME_FREE_BYTES < settings.limits().minFreeBytes()) {
+        Thread.sleep(FREE_SPACE_POLL_INTERVAL);
+      }
+    } catch (InterruptedException | RejectedExecutionException e) {
+      // Restarts now, because nothing else would.
+    }
+    if (!closed) {
+      fatalHandler.onFatalError("restarting to resume", new IOException("the disk was full"));
+    }
+  }
+
+  /** A disk that cannot be measured does not count as full. */
+  private long freeBytes() {
+    File directory = settings.directory().toFile();
+    long free = directory.getUsableSpace();
+    return free == 0 && directory.getTotalSpace() == 0 ? Long.MAX_VALUE : free;
   }
 
   @Override

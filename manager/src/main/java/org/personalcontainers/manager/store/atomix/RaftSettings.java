@@ -59,8 +59,10 @@ public record RaftSettings(
    * @param segmentBytes the size of a log segment, which also limits the size of an entry
    * @param snapshotEntries the number of applied entries that triggers a snapshot
    * @param snapshotBytes the number of applied bytes that triggers a snapshot
+   * @param minFreeBytes with less free space, the member is suspended
    */
-  public record DiskLimits(int segmentBytes, int snapshotEntries, int snapshotBytes) {
+  public record DiskLimits(
+      int segmentBytes, int snapshotEntries, int snapshotBytes, long minFreeBytes) {
     private static final int MIN_SEGMENT_BYTES = 32 * 1024;
 
     /** Room for the segment header and the entry header. */
@@ -72,6 +74,10 @@ public record RaftSettings(
       if (segmentBytes < MIN_SEGMENT_BYTES) {
         throw new IllegalArgumentException("a segment of " + segmentBytes + " bytes is too small");
       }
+    }
+
+    public DiskLimits(int segmentBytes, int snapshotEntries, int snapshotBytes) {
+      this(segmentBytes, snapshotEntries, snapshotBytes, 64 * 1024);
     }
 
     /** Returns the maximum size of an entry, including the Atomix overhead. */

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.store.atomix;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -111,6 +112,49 @@ class FollowerRestartTest {
     group.open(MEMBER);
 
     assertFalse(AtomixStore.hasDamagedLog(group.directory(MEMBER)));
+  }
+
+  @Test
+  void staysReadableButLeavesRaftWhileDiskIsFull() throws IOException {
+    RaftSettings.DiskLimits alwaysFull =
+        new RaftSettings.DiskLimits(1 << 20, 1000, 1 << 20, Long.MAX_VALUE);
+    RaftSettings settings =
+        new RaftSettings(
+            MEMBER,
+            TestRaftGroup.address(MEMBER),
+            group.directory(MEMBER),
+            TestRaftGroup.NORMAL_ELECTIONS,
+            alwaysFull);
+    try (AtomixStore store =
+        AtomixStore.open(
+            settings,
+            group.network().endpoint(MEMBER),
+            (message, _) -> group.fatalErrors().add(message))) {
+      eventually(
+          "it follows the leader",
+          () -> store.role() instanceof RaftRole.Follower || hasLastWrite(store));
+      eventually("the others commit", () -> tryWrite("third"));
+
+      eventually("it is suspended", () -> store.role() instanceof RaftRole.NoLeader);
+      eventually("the documents are readable", () -> hasLastWrite(store));
+      assertEquals(List.of(), List.copyOf(group.fatalErrors()));
+    }
+  }
+
+  @Test
+  void startsDespiteEmptyLockFile() throws IOException {
+    Files.write(segment.resolveSibling(".log.lock"), new byte[0]);
+
+    AtomixStore store = group.open(MEMBER);
+
+    eventually("it follows the leader", () -> store.role() instanceof RaftRole.Follower);
+  }
+
+  @Test
+  void closesExporterThatWasNeverStarted() throws IOException {
+    DocumentExporter neverStarted = new DocumentExporter(directory.resolve("export"));
+
+    assertDoesNotThrow(neverStarted::close);
   }
 
   @Test
