@@ -331,6 +331,12 @@ public record StackView(
       return toService(name, observed.get(), State.REMOVING);
     }
     boolean upToDate = observed.get().content().equals(desired);
+    boolean hasFailedCheck =
+        run.gate().filter(gate -> gate.status() == HealthGate.Status.FAILED).isPresent();
+    if (upToDate && hasFailedCheck && observed.get().isCrashLooping()) {
+      // The moment in which a restarted container runs is not a recovery.
+      return toService(name, observed.get(), State.FAILED);
+    }
     return toService(
         name,
         observed.get(),

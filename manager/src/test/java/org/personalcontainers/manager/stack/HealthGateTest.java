@@ -468,6 +468,17 @@ class HealthGateTest {
   }
 
   @Test
+  void failedDeploymentDoesNotPassDuringCrashLoop() throws InterruptedException {
+    deploy(1);
+    crash("web");
+    advance(16);
+    ServiceStatus.Exit loop = new ServiceStatus.Exit(Optional.empty(), true);
+    fixture.observeService("shop", "web", status -> status.running(1).lastExit(Optional.of(loop)));
+    advance(30);
+    assertGate(Status.FAILED, 1);
+  }
+
+  @Test
   void showsFinishedJobAsCompleted() throws InterruptedException {
     deploy("services: {web: {image: 'shop:1', deploy: {mode: replicated-job}}}\n");
     fixture.observeService("shop", "web", status -> status.desired(0).running(0));
