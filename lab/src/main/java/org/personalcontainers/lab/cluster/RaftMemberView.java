@@ -20,11 +20,11 @@ public record RaftMemberView(List<ClusterStatus.Manager> all) {
         .orElseGet(() -> new RaftMemberView(List.of()));
   }
 
-  /** Ignores followers, which only have cached status. */
+  /** Ignores the status of a manager that has no leader or only cached observations. */
   private static Optional<RaftMemberView> fromLeader(RealNode node) {
     return DaemonSocket.MANAGER
         .get(node, "/v1/status", JsonCodec.of(ClusterStatus.class))
-        .filter(status -> status.cached().isEmpty())
+        .filter(status -> status.leader().isPresent() && status.cached().isEmpty())
         .map(status -> new RaftMemberView(status.managers()));
   }
 
