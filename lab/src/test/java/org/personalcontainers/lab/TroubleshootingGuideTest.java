@@ -1,5 +1,6 @@
 package org.personalcontainers.lab;
 
+import org.personalcontainers.core.health.FindingCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,6 +57,17 @@ class TroubleshootingGuideTest {
     assertTrue(messages.size() > 25, "found only " + messages);
     List<String> missing = messages.stream().filter(text -> !page.contains(text)).toList();
     assertEquals(List.of(), missing);
+  }
+
+  @Test
+  void hasOneSectionForEachFindingCode() throws IOException {
+    assertEquals(
+        Stream.of(FindingCode.values()).map(FindingCode::name).sorted().toList(),
+        Files.readAllLines(PAGE).stream()
+            .filter(line -> line.matches("### [A-Z_]+"))
+            .map(line -> line.substring("### ".length()))
+            .sorted()
+            .toList());
   }
 
   /**
