@@ -1,6 +1,5 @@
 package org.personalcontainers.lab;
 
-import org.personalcontainers.core.health.FindingCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.health.FindingCode;
 
 /** Checks that the troubleshooting guide covers every message that asks the operator to act. */
 class TroubleshootingGuideTest {

@@ -14,7 +14,9 @@ import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.output.UsageLabels;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.ClusterUsage;
+import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.spec.NodeName;
 
@@ -40,7 +42,16 @@ public final class StatusTables {
     return status.waiting().stream()
         .filter(_ -> status.health().health() == HealthState.HEALTHY)
         .filter(wait -> wait.kind() != PlanResponse.Kind.UNMANAGED)
+        .filter(
+            wait -> status.health().findings().stream().noneMatch(advice -> covers(advice, wait)))
         .toList();
+  }
+
+  private static boolean covers(Finding advice, PlanResponse.Wait wait) {
+    return advice.subject().kind() == EventSubject.Kind.CERTIFICATE
+        && wait.subject().equals("certificates")
+        && (wait.kind() == PlanResponse.Kind.MANUAL_ACTION
+            || wait.text().contains(" " + advice.subject().name() + ":"));
   }
 
   private static TextTable nodesWithUsage(ClusterStatus status) {

@@ -63,8 +63,8 @@ final class FindingTracker {
   }
 
   /**
-   * Returns the conditions to show in a status. A delay never makes the cluster look healthy while
-   * it is recovering, or while the tracker is not updated.
+   * Returns the conditions to show in a status. A short delay never makes the cluster look healthy
+   * while it is recovering, or while the tracker is not updated.
    */
   synchronized List<Finding> visible(List<Finding> conditions, Instant now) {
     List<TrackedFinding> all = conditions.stream().map(found -> track(found, now)).toList();
@@ -72,8 +72,16 @@ final class FindingTracker {
         all.stream().filter(TrackedFinding::open).map(TrackedFinding::finding).toList();
     boolean outdated = now.isAfter(updated.plus(Duration.ofMinutes(1)));
     return (recovering || outdated) && isHealthy(open)
-        ? all.stream().map(TrackedFinding::finding).toList()
+        ? all.stream()
+            .filter(found -> found.open() || isShort(found.finding().code().delay()))
+            .map(TrackedFinding::finding)
+            .toList()
         : open;
+  }
+
+  /** A longer delay belongs to a condition that is normal for a while, such as an image pull. */
+  private static boolean isShort(Duration delay) {
+    return delay.compareTo(Duration.ofMinutes(1)) <= 0;
   }
 
   static boolean isHealthy(List<Finding> findings) {

@@ -136,12 +136,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
   }
 
   private static boolean isNodeExplained(PlanResponse.Wait wait, FindingCollector findings) {
-    return wait.node()
-        .filter(
-            node ->
-                findings.explainsOutageOf(node)
-                    || findings.has(EventSubject.node(node), FindingCode.DISK_FULL))
-        .isPresent();
+    return wait.node().filter(findings::explainsOutageOf).isPresent();
   }
 
   private static boolean isConsequenceOfComponent(

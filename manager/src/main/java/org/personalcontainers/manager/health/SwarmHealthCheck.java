@@ -37,7 +37,7 @@ final class SwarmHealthCheck implements HealthCheck {
     }
     for (NodeName node : cluster.statuses().keySet()) {
       EventSubject subject = EventSubject.node(node);
-      if (!findings.explainsOutageOf(node) && !findings.has(subject, FindingCode.DISK_FULL)) {
+      if (!findings.explainsOutageOf(node)) {
         problem(cluster, node)
             .ifPresent(
                 message ->
