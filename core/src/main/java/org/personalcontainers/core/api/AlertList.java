@@ -3,6 +3,7 @@ package org.personalcontainers.core.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.AlertsSpec.Channel;

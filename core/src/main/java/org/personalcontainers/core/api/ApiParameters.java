@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.SwarmServiceName;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.ledger.ApprovalId;

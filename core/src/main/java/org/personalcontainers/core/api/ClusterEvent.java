@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.personalcontainers.core.health.EventSubject;
 
 /**
  * Something that happened in the cluster.

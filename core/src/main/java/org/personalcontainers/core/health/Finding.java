@@ -1,7 +1,6 @@
 package org.personalcontainers.core.health;
 
 import java.time.Instant;
-import org.personalcontainers.core.api.EventSubject;
 
 /**
  * A problem in the cluster, or a piece of advice. Its code and subject identify it.

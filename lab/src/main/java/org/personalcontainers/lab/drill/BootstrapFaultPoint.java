@@ -3,7 +3,7 @@ package org.personalcontainers.lab.drill;
 import java.util.List;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 
 /**
  * A point in a bootstrap at which a fault is injected.

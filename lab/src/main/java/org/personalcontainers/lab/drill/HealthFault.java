@@ -2,7 +2,7 @@ package org.personalcontainers.lab.drill;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.lab.real.RealNode;

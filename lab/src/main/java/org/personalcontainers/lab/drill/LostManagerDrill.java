@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.personalcontainers.core.api.ClusterEvent;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.cluster.RaftMemberView;
 import org.personalcontainers.lab.real.RealNode;

@@ -35,7 +35,8 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
   /** The layers of core. Each can depend only on those before it. */
   private static final List<String> CORE_LAYERS =
       List.of(
-          "spec", "image", "compose", "cert", "status", "ledger", "step", "node", "json", "plan");
+          "spec", "image", "compose", "cert", "status", "ledger", "step", "node", "json", "plan",
+          "health");
 
   /** These packages can depend on all layers, but not on each other. */
   private static final List<String> CORE_TOP_PACKAGES =

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterEvent;
-import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.real.LabException;
 

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterEvent;
-import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.NodeName;
 
 class OldSystemDiskDrillTest {

@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.events;
 
-import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.health.EventSubject;
 
 /** Receives events that no user caused. Never blocks. */
 @FunctionalInterface

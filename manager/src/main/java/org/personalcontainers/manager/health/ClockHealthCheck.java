@@ -3,7 +3,7 @@ package org.personalcontainers.manager.health;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;

@@ -2,11 +2,11 @@ package org.personalcontainers.manager.health;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.StackName;

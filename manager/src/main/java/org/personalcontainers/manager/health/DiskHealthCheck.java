@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.health.MachineHealth.Disk;

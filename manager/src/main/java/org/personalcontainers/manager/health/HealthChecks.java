@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.health;
 
 import java.util.List;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.MachineHealth;

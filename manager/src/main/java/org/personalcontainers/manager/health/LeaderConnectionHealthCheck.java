@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.health;
 
 import java.util.Optional;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;

@@ -2,8 +2,8 @@ package org.personalcontainers.manager.health;
 
 import java.util.Optional;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.Severity;

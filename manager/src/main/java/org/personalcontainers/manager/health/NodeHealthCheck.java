@@ -1,8 +1,8 @@
 package org.personalcontainers.manager.health;
 
 import java.util.Optional;
-import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.node.Observation;

@@ -1,6 +1,6 @@
 package org.personalcontainers.manager.health;
 
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.health.Severity;

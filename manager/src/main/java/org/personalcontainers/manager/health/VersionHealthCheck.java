@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 

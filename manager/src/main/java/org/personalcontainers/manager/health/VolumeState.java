@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.EventSubject;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;

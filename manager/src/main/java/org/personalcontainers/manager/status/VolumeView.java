@@ -2,10 +2,10 @@ package org.personalcontainers.manager.status;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.EventSubject;
 import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.api.VolumeList.BrickState;
 import org.personalcontainers.core.api.VolumeList.MountState;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.ledger.BrickLocation;

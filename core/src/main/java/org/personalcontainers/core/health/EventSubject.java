@@ -1,4 +1,4 @@
-package org.personalcontainers.core.api;
+package org.personalcontainers.core.health;
 
 import java.util.Arrays;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.personalcontainers.core.spec.NodeName;
 
 /**
- * The object that an event is about.
+ * The object that an event or a finding is about.
  *
  * @param name empty for the cluster itself
  */
