@@ -81,6 +81,10 @@ public final class PebbleServer {
     return container.address();
   }
 
+  String logs() {
+    return container.getLogs();
+  }
+
   /** Returns the CA of Pebble's own HTTPS certificate, in PEM. */
   String ca() {
     return container.copyFileFromContainer(

@@ -253,11 +253,11 @@ class WildcardsOnNodesTest {
     awaitStatus("resolves to " + unusedAddress);
     assertTrue(run("pcctl", "events").contains("resolves to " + unusedAddress));
     assertFalse(
-        pi1.shell("docker logs pebble 2>&1").contains("http://" + MISDIRECTED),
-        "Pebble must not attempt validation");
+        pebble.logs().contains("http://" + MISDIRECTED), "Pebble must not attempt validation");
     dns.setAddress(MISDIRECTED, lab.node("pi2").address());
     runChecked("pcctl", "cert", "renew", MISDIRECTED);
     awaitRow(MISDIRECTED, "Valid");
+    assertTrue(pebble.logs().contains("http://" + MISDIRECTED), "Pebble logs each validation");
     awaitServed(MISDIRECTED, pi1);
   }
 
