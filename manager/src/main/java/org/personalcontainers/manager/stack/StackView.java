@@ -337,10 +337,15 @@ public record StackView(
       // The moment in which a restarted container runs is not a recovery.
       return toService(name, observed.get(), State.FAILED);
     }
+    State state = upToDate ? upToDateState(observed.get()) : outdatedState(observed.get(), run);
+    // Until the update has been applied, an error belongs to the previous deployment.
+    boolean isEarlierError = !upToDate && state == State.STARTING;
     return toService(
         name,
-        observed.get(),
-        upToDate ? upToDateState(observed.get()) : outdatedState(observed.get(), run));
+        isEarlierError
+            ? observed.get().toBuilder().error(Optional.empty()).build()
+            : observed.get(),
+        state);
   }
 
   private static StackList.Service toService(

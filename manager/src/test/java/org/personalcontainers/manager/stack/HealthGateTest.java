@@ -448,6 +448,7 @@ class HealthGateTest {
     fixture.observeService("shop", "web", status -> status.version(999));
     advance(1);
     assertGate(Status.PENDING, 3);
+    assertEquals("", fixture.stack("shop").orElseThrow().services().getLast().note());
     fixture.executePlan();
     advance(6);
     assertGate(Status.PASSED, 3);
