@@ -17,6 +17,7 @@ import org.personalcontainers.core.api.ClusterUsage;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.spec.NodeName;
 
@@ -54,6 +55,12 @@ public final class StatusTables {
             || wait.text().contains(" " + advice.subject().name() + ":"));
   }
 
+  private static boolean isNotReady(ClusterStatus.Node node, ClusterStatus status) {
+    return status.health().findings().stream()
+        .filter(finding -> finding.code() == FindingCode.NODE_NOT_READY)
+        .anyMatch(finding -> finding.subject().equals(EventSubject.node(node.name())));
+  }
+
   private static TextTable nodesWithUsage(ClusterStatus status) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NODE", "ADDRESS", "ROLE", "STATUS", "AVAILABILITY", "CPU", "MEMORY"));
@@ -68,7 +75,7 @@ public final class StatusTables {
               node.name().value(),
               node.address().map(Object::toString).orElse("-"),
               node.role().map(StatusTables::lowerCase).orElse("-"),
-              StateLabels.ofConstant(node.state().name()),
+              isNotReady(node, status) ? "NotReady" : StateLabels.ofConstant(node.state().name()),
               node.availability().map(StatusTables::lowerCase).orElse("-"),
               usage.map(UsageLabels::cpu).orElse("-"),
               usage.map(UsageLabels::memory).orElse("-")));

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthState;
+import org.personalcontainers.core.health.Severity;
 
 /**
  * Turns the conditions that the checks report into open findings. A finding opens when its
@@ -64,19 +66,26 @@ final class FindingTracker {
 
   /**
    * Returns the conditions to show in a status. A short delay never makes the cluster look healthy
-   * while it is recovering, or while the tracker is not updated.
+   * while it is recovering, or while the tracker is not updated: then the first condition, which is
+   * the most likely cause, is shown at once.
    */
   synchronized List<Finding> visible(List<Finding> conditions, Instant now) {
     List<TrackedFinding> all = conditions.stream().map(found -> track(found, now)).toList();
     List<Finding> open =
         all.stream().filter(TrackedFinding::open).map(TrackedFinding::finding).toList();
     boolean outdated = now.isAfter(updated.plus(Duration.ofMinutes(1)));
-    return (recovering || outdated) && isHealthy(open)
-        ? all.stream()
-            .filter(found -> found.open() || isShort(found.finding().code().delay()))
-            .map(TrackedFinding::finding)
-            .toList()
-        : open;
+    if (!(recovering || outdated) || !isHealthy(open)) {
+      return open;
+    }
+    Optional<FindingCode> cause =
+        conditions.stream()
+            .filter(found -> found.severity() != Severity.INFO && isShort(found.code().delay()))
+            .map(Finding::code)
+            .findFirst();
+    return all.stream()
+        .filter(found -> found.open() || cause.equals(Optional.of(found.finding().code())))
+        .map(TrackedFinding::finding)
+        .toList();
   }
 
   /** A longer delay belongs to a condition that is normal for a while, such as an image pull. */

@@ -1,6 +1,8 @@
 package org.personalcontainers.manager.health;
 
 import java.util.Optional;
+import java.util.Set;
+import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
@@ -12,21 +14,52 @@ import org.personalcontainers.core.spec.NodeName;
 final class NodeHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    input
-        .cluster()
-        .observations()
-        .forEach(
-            (node, observation) -> {
-              if (observation instanceof Observation.Unreachable(String reason, _)
-                  && !isExplained(node, input, findings)) {
-                findings.add(
-                    FindingCode.NODE_UNREACHABLE,
-                    Severity.WARNING,
-                    EventSubject.node(node),
-                    "Node %s does not respond: %s.".formatted(node, reason),
-                    remedy(node, input));
-              }
-            });
+    Set<NodeName> nodes = input.cluster().spec().nodes().keySet();
+    for (NodeName node : nodes) {
+      Optional<String> reason = observationError(node, input).or(() -> lostLeader(node, input));
+      if (reason.isPresent()
+          && input.health(node).isEmpty()
+          && !isExplained(node, input, findings)) {
+        findings.add(
+            FindingCode.NODE_UNREACHABLE,
+            Severity.WARNING,
+            EventSubject.node(node),
+            "Node %s does not respond: %s.".formatted(node, reason.get()),
+            remedy(node, input));
+      }
+    }
+    // An observation can time out while the agent waits for Docker or Gluster.
+    for (NodeName node : nodes) {
+      Optional<String> reason = observationError(node, input);
+      if (reason.isPresent() && !isExplained(node, input, findings)) {
+        findings.add(
+            FindingCode.NODE_NOT_READY,
+            Severity.WARNING,
+            EventSubject.node(node),
+            "The agent on %s responds, but does not report its status: %s."
+                .formatted(node, reason.get()),
+            "For details, run on %s: journalctl -u personal-containers-agent".formatted(node));
+        findings.markOutageExplained(node);
+      }
+    }
+  }
+
+  private static Optional<String> observationError(NodeName node, HealthInput input) {
+    return input.cluster().observations().get(node)
+            instanceof Observation.Unreachable(String reason, _)
+        ? Optional.of(reason)
+        : Optional.empty();
+  }
+
+  /** The observations of a former leader do not show that its own node has failed since. */
+  private static Optional<String> lostLeader(NodeName node, HealthInput input) {
+    ClusterStatus.Manager lost =
+        new ClusterStatus.Manager(node, ClusterStatus.ManagerState.UNREACHABLE);
+    return input
+        .status()
+        .cached()
+        .filter(cached -> cached.by().equals(node) && input.status().managers().contains(lost))
+        .map(_ -> "neither its agent nor its manager is reachable");
   }
 
   /** A leader that other managers still follow is not down. */

@@ -131,7 +131,9 @@ final class ReconciliationHealthCheck implements HealthCheck {
               || findings.has(
                   resource(wait), FindingCode.DEPLOYMENT_FAILED, FindingCode.BRICK_EMPTIED);
       case NODE, DEPENDENCY, SAFETY ->
-          findings.has(OUTAGES) || isConsequenceOfComponent(wait, findings);
+          findings.has(OUTAGES)
+              || isNodeExplained(wait, findings)
+              || isConsequenceOfComponent(wait, findings);
     };
   }
 

@@ -83,7 +83,8 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             node -> usageSource(node.name()),
             Duration.ZERO,
             () -> now);
-    this.health = new HealthMonitor(context(), PI1, _ -> this::nodeHealth, () -> {});
+    this.health =
+        new HealthMonitor(context(), PI1, node -> () -> nodeHealth(node.name()), () -> {});
     HealthGateController gate =
         healthGate(
             new HealthGateController.Timing(
@@ -162,7 +163,10 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     tasks = source;
   }
 
-  private NodeHealth nodeHealth() {
+  private NodeHealth nodeHealth(NodeName node) throws IOException {
+    if (cluster.lastPass().filter(pass -> pass.input().status(node).isEmpty()).isPresent()) {
+      throw new IOException("connection refused");
+    }
     return new NodeHealth(
         now, BuildVersion.NUMBER, Fact.unknown("none"), Fact.unknown("none"), Fact.unknown("none"));
   }

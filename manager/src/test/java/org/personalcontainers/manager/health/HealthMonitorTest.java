@@ -19,6 +19,8 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.CachedObservations;
+import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.store.DocumentName;
@@ -161,6 +163,17 @@ class HealthMonitorTest {
     assertEquals(List.of("HEALTH_UNKNOWN node/pi2"), status());
     observe();
     assertEquals(List.of(DEAD_NODE), status());
+  }
+
+  @Test
+  void reportsDeadLeaderFromItsOwnLastObservations() throws Exception {
+    ClusterSnapshot cached =
+        ClusterSnapshot.of(
+            context.state(),
+            new CachedObservations(PI2, context.snapshot().input().observations(), Duration.ZERO));
+    agentResponds = false;
+    inputs.managerUnreachable(PI2);
+    assertEquals(List.of(DEAD_NODE), summary(monitor.report(cached)));
   }
 
   @Test
