@@ -67,8 +67,9 @@ final class ManagerFaults {
         """
         set -e
         systemctl stop %1$s
-        log=$(ls -S %2$s/manager/raft/log/log-*.log | head -n 1)
-        dd if=/dev/urandom of="$log" bs=1 count=64 seek=$(($(stat -c %%s "$log") / 2)) conv=notrunc
+        log=$(ls -v %2$s/manager/raft/log/log-*.log | head -n 1)
+        used=$(tr -d '\\0' < "$log" | wc -c)
+        dd if=/dev/urandom of="$log" bs=1 count=64 seek=$((used / 2)) conv=notrunc
         sha256sum < "$log"
         systemctl start %1$s
         """

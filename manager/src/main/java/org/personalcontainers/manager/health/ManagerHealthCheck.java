@@ -21,7 +21,13 @@ final class ManagerHealthCheck implements HealthCheck {
           .filter(_ -> RaftMemberWarnings.matches(wait))
           .filter(node -> !findings.explainsOutageOf(node))
           .filter(node -> !findings.has(EventSubject.node(node), FindingCode.DISK_FULL))
-          .ifPresent(node -> reportUnreachable(node, wait.text(), input, findings));
+          .ifPresent(
+              node ->
+                  reportUnreachable(
+                      node,
+                      wait.text().replaceFirst("; for details, run: .*", ""),
+                      input,
+                      findings));
     }
     for (ClusterStatus.Manager manager : input.status().managers()) {
       if (isLogDamaged(manager.node(), input)) {

@@ -8,10 +8,10 @@ import static org.personalcontainers.manager.store.Eventually.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,7 +107,12 @@ class FollowerRestartTest {
 
   @Test
   void ignoresIncompleteLastEntry() throws IOException {
-    Files.write(segment, new byte[] {0, 0, 0, 3, 1, 2, 3, 4, 5, 6, 7}, StandardOpenOption.APPEND);
+    ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(segment));
+    int end = LogDirectory.SEGMENT_HEADER_BYTES;
+    while (bytes.getInt(end) > 0) {
+      end += 2 * Integer.BYTES + bytes.getInt(end);
+    }
+    Files.write(segment, bytes.put(end, new byte[] {0, 0, 0, 90, 1, 2, 3, 4, 5, 6, 7}).array());
 
     group.open(MEMBER);
 
