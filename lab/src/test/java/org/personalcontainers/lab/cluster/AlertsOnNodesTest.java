@@ -150,6 +150,7 @@ class AlertsOnNodesTest {
     int heartbeats = titles("heartbeat").size();
     awaitNotifications("QUORUM_LOST");
     assertEquals(heartbeats, titles("heartbeat").size());
+    assertTrue(mail.getLogs().contains("Check the power and network of"), mail.getLogs());
     bootNodes();
     awaitNotifications("QUORUM_LOST", "resolved: QUORUM_LOST");
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.NodeStep;
@@ -41,6 +42,7 @@ public final class RaftClusterAccess implements ClusterAccess {
   private final ReconcileRecorder recorder;
   private final ManagerPeers peers;
   private volatile Supplier<SortedMap<NodeName, String>> unreachableManagers = TreeMap::new;
+  private volatile Supplier<Optional<SortedMap<NodeName, Observation>>> observer = Optional::empty;
 
   /** Applies changes to the cluster state between two reconcile passes. Thread-safe. */
   @FunctionalInterface
@@ -95,6 +97,15 @@ public final class RaftClusterAccess implements ClusterAccess {
     SortedSet<NodeName> raftMembers = new TreeSet<>();
     store.members().keySet().forEach(member -> raftMembers.add(member.node()));
     return raftMembers;
+  }
+
+  public void setReadOnlyObserver(Supplier<Optional<SortedMap<NodeName, Observation>>> source) {
+    observer = source;
+  }
+
+  @Override
+  public Optional<SortedMap<NodeName, Observation>> observeReadOnly() {
+    return observer.get();
   }
 
   public void setUnreachableManagers(Supplier<SortedMap<NodeName, String>> source) {

@@ -147,6 +147,7 @@ final class ClusterRuntime implements AutoCloseable {
 
   private HealthMonitor startHealthMonitor(
       ApiContext context, ManagerIdentity identity, AgentConnector connector, Observers observers) {
+    cluster.setReadOnlyObserver(this::observeReadOnly);
     cluster.setUnreachableManagers(membership::unreachable);
     HealthMonitor monitor =
         new HealthMonitor(
