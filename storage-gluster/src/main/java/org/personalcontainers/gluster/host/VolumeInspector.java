@@ -36,9 +36,10 @@ final class VolumeInspector {
   /**
    * How long background polls reuse a heal count of zero. Other observations count again, because
    * plans depend on them and files can become pending while all bricks are online, for example
-   * after a brief client disconnect or on a full disk.
+   * after a brief client disconnect or on a full disk. The leader requests such an observation
+   * every 30 s, and a shorter time would repeat its count.
    */
-  private static final Duration IDLE_HEAL_COUNT_TTL = Duration.ofSeconds(30);
+  private static final Duration IDLE_HEAL_COUNT_TTL = Duration.ofSeconds(45);
 
   private static final int LOCK_CONFLICT_ERRNO = 30802;
 
