@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthState;
@@ -84,8 +85,23 @@ final class FindingTracker {
             .findFirst();
     return all.stream()
         .filter(found -> found.open() || cause.equals(Optional.of(found.finding().code())))
-        .map(TrackedFinding::finding)
+        .map(found -> found.open() ? found.finding() : unconfirmed(found.finding()))
+        .distinct()
         .toList();
+  }
+
+  /** Nodes notice a dead peer at different times, which briefly looks like a network fault. */
+  private static Finding unconfirmed(Finding condition) {
+    return condition.code() == FindingCode.NETWORK_PARTITION
+            || condition.code() == FindingCode.PORT_BLOCKED
+        ? new Finding(
+            FindingCode.HEALTH_UNKNOWN,
+            Severity.WARNING,
+            EventSubject.CLUSTER,
+            condition.since(),
+            "Some connections between nodes have failed, and the cause is not known yet.",
+            "Wait 30 seconds, then run: pcctl cluster status")
+        : condition;
   }
 
   /** A longer delay belongs to a condition that is normal for a while, such as an image pull. */
