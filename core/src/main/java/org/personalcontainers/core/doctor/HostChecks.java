@@ -72,7 +72,9 @@ public record HostChecks(
                 dockerVersion(),
                 dockerConfig(),
                 glusterVersion()));
-    if (!member) {
+    if (!member && hasClusterData()) {
+      results.add(lostIdentity());
+    } else if (!member) {
       results.add(leftoverSwarm());
       results.add(leftoverGluster());
     }
@@ -263,6 +265,26 @@ public record HostChecks(
         : check.passed("GlusterFS " + number + " is supported.");
   }
 
+  /** The record of the membership is deleted together with the identity. */
+  private boolean hasClusterData() {
+    return status.host().ifKnown().filter(host -> !host.hosts().isEmpty()).isPresent()
+        || status.bricks().ifKnown().stream()
+            .flatMap(roots -> roots.values().stream())
+            .anyMatch(root -> !root.markers().isEmpty());
+  }
+
+  private DiagnosticResult lostIdentity() {
+    String message =
+        "The node has the hosts entries or bricks of a cluster, but no identity in it. It may still run that cluster's services and store its data.";
+    String remedy =
+        "If the cluster still exists, delete nothing, and run on another manager node: pcctl cluster status\n"
+            + "If this was the only manager, restore /var/lib/personal-containers/identity from a backup.\n"
+            + "To reuse the node in a new cluster, see Uninstall in the troubleshooting guide.";
+    return status.swarm().ifKnown().filter(SwarmMembership.Member.class::isInstance).isPresent()
+        ? check("identity").failed(message, remedy)
+        : check("identity").warning(message, remedy);
+  }
+
   private DiagnosticResult leftoverSwarm() {
     DiagnosticCheck check = check("leftover-swarm");
     return check.given(
@@ -271,7 +293,7 @@ public record HostChecks(
             swarm instanceof SwarmMembership.Member
                 ? check.failed(
                     "Docker already belongs to a swarm.",
-                    "If that swarm and its services are no longer needed, run: sudo docker swarm leave --force")
+                    "Leaving it stops its containers on this node. On its last manager, it also deletes all services, secrets and configs. If none of them are needed, run: sudo docker swarm leave --force")
                 : check.passed("Docker does not belong to a swarm."));
   }
 
@@ -290,6 +312,6 @@ public record HostChecks(
             "GlusterFS is already configured: "
                 + String.join(", ", found)
                 + ". This can keep the node out of the cluster's pool.",
-            "If they are no longer needed, remove them with gluster volume delete and gluster peer detach.");
+            "If no machine uses them, remove them with gluster volume delete and gluster peer detach. This deletes the volume on all peers; only the files in its brick directories remain.");
   }
 }

@@ -15,11 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.health.DiagnosticResult;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
+import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
@@ -178,6 +180,23 @@ class HostChecksTest {
                     new SwarmNodeId("a".repeat(25)), SwarmRole.WORKER, Optional.empty())))
         .pool(Fact.known(new GlusterPool(peer, new TreeMap<>(Map.of(peer, nas)))));
     assertProblems("FAILED leftover-swarm", "WARNING leftover-gluster");
+    member = true;
+    assertProblems();
+  }
+
+  @Test
+  void reportsLostIdentityInsteadOfAdvisingToLeaveTheSwarm() {
+    status
+        .swarm(
+            Fact.known(
+                new SwarmMembership.Member(
+                    new SwarmNodeId("a".repeat(25)), SwarmRole.WORKER, Optional.empty())))
+        .host(
+            Fact.known(
+                HostStatus.builder()
+                    .hosts(new TreeMap<>(Map.of(PI1, new IpAddress("192.0.2.11"))))
+                    .build()));
+    assertProblems("FAILED identity");
     member = true;
     assertProblems();
   }
