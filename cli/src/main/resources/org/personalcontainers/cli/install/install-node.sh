@@ -177,8 +177,13 @@ check_new_node() {
             *) echo "warning: $program uses TCP port $port, so the ingress cannot start on this node" ;;
         esac
     done
+    # Only a warning, because cluster.yml decides which modules are required.
+    for module in fuse nf_tables vxlan; do
+        [ ! -f "/lib/modules/$(uname -r)/modules.dep" ] || [ -d /sys/module/$module ] || modprobe -qn $module ||
+            echo "warning: the kernel lacks the module $module; install the distribution's kernel and reboot"
+    done
     [ ! -f /var/lib/docker/swarm/docker-state.json ] ||
-        echo "warning: Docker already belongs to a swarm; if it is no longer needed, run: sudo docker swarm leave --force"
+        echo "warning: Docker already belongs to a swarm; to see what to do, run on the node: pcctl cluster doctor"
     [ -z "$(find /var/lib/glusterd/peers /var/lib/glusterd/vols -mindepth 1 -maxdepth 1 2> /dev/null)" ] ||
         echo "warning: GlusterFS already has peers or volumes; to list them, run on the node: pcctl cluster doctor"
 }
