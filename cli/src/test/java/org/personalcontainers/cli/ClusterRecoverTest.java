@@ -44,4 +44,16 @@ class ClusterRecoverTest {
       assertTrue(recovered.out().contains("\"highestSeenRevision\": 7"), recovered.out());
     }
   }
+
+  @Test
+  void statusNamesDamagedLogAsCause() throws IOException {
+    try (CliFixture fixture = CliFixture.of("nothing-to-do", directory)) {
+      fixture.apiFixture().cluster().supersede(new Fence(1, 3, 7));
+      fixture.apiFixture().cluster().damageLog();
+
+      String output = fixture.run("cluster", "status").toString();
+
+      assertTrue(output.contains("RAFT_LOG_DAMAGED") && output.contains("raft/damaged"), output);
+    }
+  }
 }

@@ -163,12 +163,20 @@ public record ApiContext(
   }
 
   /** The leader does not reconcile until the operator recovers the cluster. */
-  private static ApiException staleState(ClusterState state) {
+  private ApiException staleState(ClusterState state) {
+    boolean damaged = cluster.hasDamagedLog();
     return ApiException.conflict(
-        "reconciliation is stopped: this manager's data is at revision %d, but the nodes have seen revision %d"
-            .formatted(state.ledger().revision(), state.supersededBy().orElseThrow().revision()),
-        "start this manager from its most recent disk or backup; if that is lost, run: pcctl"
-            + " cluster recover --dry-run");
+        "reconciliation is stopped: this manager's data is at revision %d, but the nodes have seen revision %d%s"
+            .formatted(
+                state.ledger().revision(),
+                state.supersededBy().orElseThrow().revision(),
+                damaged
+                    ? "; its Raft log was damaged (RAFT_LOG_DAMAGED), so its disk may be failing"
+                    : ""),
+        (damaged
+                ? "save /var/lib/personal-containers/manager/raft/damaged, which has the last exported state; then restore a backup, or"
+                : "start this manager from its most recent disk or backup; if that is lost,")
+            + " run: pcctl cluster recover --dry-run");
   }
 
   public RecoveryResult recover(RequestContext apiRequest) {

@@ -60,6 +60,11 @@ public interface ClusterAccess {
     return Optional.empty();
   }
 
+  /** Returns whether this manager found damage in its Raft log that is not acknowledged yet. */
+  default boolean hasDamagedLog() {
+    return false;
+  }
+
   /**
    * Returns the id of the encryption key if this manager does not have it. Without the key it
    * cannot read encrypted documents or act as leader.

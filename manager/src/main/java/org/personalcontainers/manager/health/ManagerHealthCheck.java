@@ -73,7 +73,7 @@ final class ManagerHealthCheck implements HealthCheck {
         FindingCode.RAFT_LOG_DAMAGED,
         Severity.WARNING,
         EventSubject.node(node),
-        "The manager on %s found damage in its Raft log, so its disk may be failing. %s The damaged file is kept in %s."
+        "The manager on %s found damage in its Raft log, so its disk may be failing. %s The damaged file and the last exported state are kept in %s."
             .formatted(node, recovery, DAMAGED),
         "Look for disk errors with journalctl -k. To clear this finding, run on %s: sudo rm -r %s"
             .formatted(node, DAMAGED));

@@ -122,6 +122,11 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
   }
 
   @Override
+  public boolean hasDamagedLog() {
+    return stores.hasDamagedLog();
+  }
+
+  @Override
   public Optional<String> stallReason() {
     return runtime.flatMap(running -> running.cluster().stallReason());
   }

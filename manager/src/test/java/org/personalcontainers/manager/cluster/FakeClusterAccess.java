@@ -47,6 +47,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  * for a change executes all planned steps.
  */
 public final class FakeClusterAccess implements ClusterAccess {
+  private boolean logDamaged;
   private Optional<ClusterState> state = Optional.empty();
   private SortedMap<NodeName, Observation> observations = new TreeMap<>();
   private DocumentSet documents = DocumentSet.EMPTY;
@@ -129,6 +130,15 @@ public final class FakeClusterAccess implements ClusterAccess {
 
   public synchronized void follow(MemberId leader) {
     role = new RaftRole.Follower(leader, 4);
+  }
+
+  public synchronized void damageLog() {
+    logDamaged = true;
+  }
+
+  @Override
+  public synchronized boolean hasDamagedLog() {
+    return logDamaged;
   }
 
   public synchronized void loseLeader() {

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.store.atomix;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -34,6 +35,7 @@ record LogDamageCheck(Path directory, LogDirectory log) {
       if (damaged.isPresent() && Files.notExists(quarantine)) {
         System.err.println("the Raft log is damaged at " + damaged.get() + "; see " + quarantine);
         AtomicFiles.createDirectory(quarantine);
+        copyExport(quarantine);
         if (Files.isRegularFile(damaged.get())) {
           AtomicFiles.write(
               quarantine.resolve(damaged.get().getFileName()), Files.readAllBytes(damaged.get()));
@@ -41,6 +43,18 @@ record LogDamageCheck(Path directory, LogDirectory log) {
       }
     } catch (IOException e) {
       System.err.println("cannot check the Raft log or keep its damaged file: " + e);
+    }
+  }
+
+  /**
+   * On a single manager, the export is the only copy of the lost changes, and is overwritten later.
+   */
+  private void copyExport(Path quarantine) throws IOException {
+    Path copy = AtomicFiles.createDirectory(quarantine.resolve("export"));
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.resolve("export"))) {
+      for (Path file : files) {
+        AtomicFiles.write(copy.resolve(file.getFileName()), Files.readAllBytes(file));
+      }
     }
   }
 

@@ -90,6 +90,16 @@ class FollowerRestartTest {
     assertKeptAndRecovered(text(segment).substring(0, text(segment).indexOf("second")));
   }
 
+  @Test
+  void keepsExportFromBeforeTheDamage() throws IOException {
+    Files.writeString(
+        segment, text(segment).replace("second", "sec0nd"), StandardCharsets.ISO_8859_1);
+
+    group.open(MEMBER);
+
+    assertEquals("third", text(group.directory(MEMBER).resolve("damaged/export/cluster.json")));
+  }
+
   private void assertKeptAndRecovered(String damaged) throws IOException {
     Files.writeString(segment, damaged, StandardCharsets.ISO_8859_1);
 
