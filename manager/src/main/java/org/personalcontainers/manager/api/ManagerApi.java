@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.alerts.AlertService;
@@ -134,7 +137,31 @@ public final class ManagerApi implements RequestHandler {
         new DoctorEndpoints(
                 new ClusterDoctor(context, dependencies.agents()), new ApiRouter(routes))
             .all());
-    return List.copyOf(routes);
+    return routes.stream().map(route -> requireCurrentUsers(route, context.cluster())).toList();
+  }
+
+  /**
+   * A manager without a leader does not learn that a user was removed, so remote users get only
+   * what a viewer can read, and the diagnostics. Exec sessions have their own check.
+   */
+  private static ApiRoute requireCurrentUsers(ApiRoute route, ClusterAccess cluster) {
+    ApiEndpoint<?, ?> endpoint = route.endpoint();
+    if (endpoint.role().filter(role -> role != UserRole.VIEWER).isEmpty()
+        || List.of(ApiEndpoints.RUN_DIAGNOSTICS, ApiEndpoints.EXEC, ApiEndpoints.SEND_EXEC_INPUT)
+            .contains(endpoint)) {
+      return route;
+    }
+    return new ApiRoute(
+        endpoint,
+        request -> {
+          if (request.caller().method() != CallerIdentity.Method.LOCAL
+              && cluster.raftRole() instanceof RaftRole.NoLeader) {
+            throw ApiException.noLeader(
+                "this manager cannot confirm your access while it has no leader",
+                "try again, or run pcctl on a manager node");
+          }
+          return route.handler().handle(request);
+        });
   }
 
   private static byte[] openApi() {

@@ -184,6 +184,26 @@ class ApiRolesTest {
   }
 
   @Test
+  void managerWithoutLeaderServesSensitiveDataOnlyLocally() throws InterruptedException {
+    UserApiFixture users = new UserApiFixture("nothing-to-do");
+    Client admin = users.add("anna", UserRole.ADMIN);
+    users.fixture().cluster().loseLeader();
+    users.fixture().cluster().allowReadOnlyObservations();
+
+    for (ApiEndpoint<?, ?> endpoint :
+        List.of(
+            ApiEndpoints.GET_SUPPORT_FILES,
+            ApiEndpoints.GET_NODE_SUPPORT_FILES,
+            ApiEndpoints.READ_STACK_PASSWORDS,
+            ApiEndpoints.GET_SPEC)) {
+      assertEquals(503, status(users, admin, endpoint), endpoint.toString());
+    }
+    assertEquals(200, status(users, UserApiFixture.ROOT, ApiEndpoints.GET_SUPPORT_FILES));
+    assertEquals(200, status(users, admin, ApiEndpoints.GET_STATUS));
+    assertEquals(200, status(users, admin, ApiEndpoints.RUN_DIAGNOSTICS));
+  }
+
+  @Test
   void viewerSeesNoSecretOrEnvironmentValue() throws Exception {
     StackApiFixture stacks = new StackApiFixture();
     stacks.storeSecret("db", "canary");
