@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.agent.usage.KernelFile;
 import org.personalcontainers.core.health.MachineHealth;
+import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
@@ -26,6 +27,9 @@ public final class MachineProbe implements Supplier<Fact<MachineHealth>> {
   /** After this time the caller gets the previous result, and the measurement continues. */
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
+  /** How long the previous result is used while a measurement is still running. */
+  private static final Duration MAX_AGE = Duration.ofMinutes(1);
+
   private static final Pattern STALLED = Pattern.compile("full avg10=\\S+ avg60=([0-9]+)");
 
   private final Path root;
@@ -33,8 +37,10 @@ public final class MachineProbe implements Supplier<Fact<MachineHealth>> {
   private final DiskProbe disks;
   private final OomKillProbe oomKills;
   private final RaspberryPiProbe raspberryPi;
+  private final LongSupplier nanoClock;
+  private long startedAt;
   private CompletableFuture<Fact<MachineHealth>> pending =
-      CompletableFuture.completedFuture(Fact.unknown("not measured yet"));
+      CompletableFuture.completedFuture(Fact.unknown(NodeHealth.NOT_MEASURED_YET));
   private volatile Fact<MachineHealth> latest = pending.join();
 
   public MachineProbe(
@@ -43,6 +49,7 @@ public final class MachineProbe implements Supplier<Fact<MachineHealth>> {
       CommandRunner runner,
       LongSupplier nanoClock) {
     this.root = root;
+    this.nanoClock = nanoClock;
     this.brickRoots = brickRoots;
     this.disks = new DiskProbe(root, runner, nanoClock);
     this.oomKills = new OomKillProbe(root, runner, nanoClock);
@@ -59,9 +66,13 @@ public final class MachineProbe implements Supplier<Fact<MachineHealth>> {
 
   private synchronized CompletableFuture<Fact<MachineHealth>> start() {
     if (pending.isDone()) {
+      startedAt = nanoClock.getAsLong();
       pending = CompletableFuture.supplyAsync(this::measure, Thread::startVirtualThread);
     }
-    return pending;
+    return nanoClock.getAsLong() - startedAt < MAX_AGE.toNanos()
+        ? pending
+        : CompletableFuture.completedFuture(
+            Fact.unknown("the measurement hangs, possibly on a disk that does not respond"));
   }
 
   Fact<MachineHealth> measure() {

@@ -200,11 +200,13 @@ class MachineProbeTest {
   }
 
   @Test
-  void returnsPreviousResultWhileMeasurementHangs() throws IOException {
+  void returnsPreviousResultForOneMinuteWhileMeasurementHangs() throws IOException {
     MachineHealth previous = measure();
     journalPermits.drainPermits();
     writeOomKills(1);
     assertEquals(Optional.of(previous), probe.get().ifKnown());
+    advance(Duration.ofMinutes(1));
+    assertEquals(Optional.empty(), probe.get().ifKnown());
     journalPermits.release();
   }
 

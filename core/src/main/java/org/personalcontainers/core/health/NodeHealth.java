@@ -18,6 +18,9 @@ public record NodeHealth(
     Fact<NetworkHealth> network,
     Fact<StorageHealth> storage,
     Optional<ManagerHealth> manager) {
+  /** The reason why a part is unknown just after the agent has started. It is not a problem. */
+  public static final String NOT_MEASURED_YET = "not measured yet";
+
   /** Creates the report of a node without a manager. */
   public NodeHealth(
       Instant time,

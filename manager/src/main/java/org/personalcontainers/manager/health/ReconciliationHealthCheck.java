@@ -13,6 +13,7 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -55,6 +56,13 @@ final class ReconciliationHealthCheck implements HealthCheck {
                     .add(wait));
     groups.forEach((key, waits) -> add(key, waits, findings));
     addMissingReports(input, findings);
+    input
+        .nodes()
+        .forEach(
+            (node, report) -> {
+              addUnknownPart(node, "disks and memory", report.health().machine(), findings);
+              addUnknownPart(node, "bricks", report.health().storage(), findings);
+            });
   }
 
   private static FindingCode code(PlanResponse.Kind kind) {
@@ -207,6 +215,20 @@ final class ReconciliationHealthCheck implements HealthCheck {
             "If it is older than the managers, upgrade it. Otherwise, run on %s: journalctl -u personal-containers-agent"
                 .formatted(node));
       }
+    }
+  }
+
+  private static void addUnknownPart(
+      NodeName node, String part, Fact<?> fact, FindingCollector findings) {
+    if (fact instanceof Fact.Unknown<?>(String reason)
+        && !reason.equals(NodeHealth.NOT_MEASURED_YET)
+        && !findings.explainsOutageOf(node)) {
+      findings.add(
+          FindingCode.HEALTH_UNKNOWN,
+          Severity.WARNING,
+          EventSubject.node(node),
+          "The agent on %s cannot check its %s: %s.".formatted(node, part, reason),
+          "Look for disk errors. Run on %s: journalctl --dmesg --priority=err".formatted(node));
     }
   }
 

@@ -168,7 +168,11 @@ public final class ApiFixture implements Admissions, JoinKeyService {
       throw new IOException("connection refused");
     }
     return new NodeHealth(
-        now, BuildVersion.NUMBER, Fact.unknown("none"), Fact.unknown("none"), Fact.unknown("none"));
+        now,
+        BuildVersion.NUMBER,
+        Fact.unknown(NodeHealth.NOT_MEASURED_YET),
+        Fact.unknown(NodeHealth.NOT_MEASURED_YET),
+        Fact.unknown(NodeHealth.NOT_MEASURED_YET));
   }
 
   public HealthMonitor health() {

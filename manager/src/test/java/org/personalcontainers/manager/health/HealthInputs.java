@@ -49,7 +49,11 @@ final class HealthInputs {
         report(
             node,
             new NodeHealth(
-                NOW, "1.0.0", Fact.unknown("none"), Fact.unknown("none"), Fact.unknown("none")));
+                NOW,
+                "1.0.0",
+                Fact.unknown(NodeHealth.NOT_MEASURED_YET),
+                Fact.unknown(NodeHealth.NOT_MEASURED_YET),
+                Fact.unknown(NodeHealth.NOT_MEASURED_YET)));
         setLastRaftResponse(node, Duration.ZERO);
       } else {
         setLastRaftResponse(node, Duration.ofMinutes(1));

@@ -16,6 +16,7 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthState;
+import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.status.Fact;
 
 class ReconciliationHealthCheckTest {
@@ -95,5 +96,28 @@ class ReconciliationHealthCheckTest {
         }
       }
     }
+  }
+
+  @Test
+  void reportsPartThatAgentCannotMeasure() {
+    HealthInputs inputs = HealthInputs.healthy();
+    NodeHealth old = inputs.health(PI2);
+    inputs.report(
+        PI2,
+        new NodeHealth(
+            old.time(),
+            old.version(),
+            old.machine(),
+            old.network(),
+            Fact.unknown("a brick disk does not respond")));
+    inputs.report(
+        PI3,
+        new NodeHealth(
+            old.time(), old.version(), Fact.unknown("it hangs"), old.network(), old.storage()));
+
+    assertEquals(List.of("HEALTH_UNKNOWN node/pi2", "HEALTH_UNKNOWN node/pi3"), inputs.summary());
+    assertEquals(
+        "The agent on pi2 cannot check its bricks: a brick disk does not respond.",
+        inputs.findings().getFirst().message());
   }
 }

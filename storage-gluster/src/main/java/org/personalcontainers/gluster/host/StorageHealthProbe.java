@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Brick;
@@ -40,7 +41,7 @@ public final class StorageHealthProbe implements Supplier<Fact<StorageHealth>> {
   private Optional<PeerId> self = Optional.empty();
 
   private CompletableFuture<Fact<StorageHealth>> running =
-      CompletableFuture.completedFuture(Fact.unknown("the bricks have not been checked yet"));
+      CompletableFuture.completedFuture(Fact.unknown(NodeHealth.NOT_MEASURED_YET));
   private Fact<StorageHealth> previous = running.join();
   private long startedAt;
 
