@@ -144,15 +144,18 @@ public final class AlertController implements HealthListener, AutoCloseable {
     }
   }
 
-  /** The findings of an unreachable node are hidden, not resolved. */
+  /** A problem that has become worse, or that its cause hides, is not resolved. */
   private static boolean isOpen(Alert alert, HealthReport report) {
     return report.findings().stream()
         .filter(finding -> finding.severity() != Severity.INFO)
-        .anyMatch(
-            finding ->
-                AlertTracker.isAbout(alert, finding)
-                    || (finding.code() == FindingCode.NODE_UNREACHABLE
-                        && finding.subject().equals(alert.subject())));
+        .filter(finding -> finding.subject().equals(alert.subject()))
+        .anyMatch(finding -> finding.code() == alert.code() || canHide(finding, alert));
+  }
+
+  /** When a node is reachable again, its old problems return as new findings. */
+  private static boolean canHide(Finding finding, Alert alert) {
+    return finding.code() == FindingCode.NODE_UNREACHABLE
+        || (alert.code() != FindingCode.NODE_UNREACHABLE && finding.since().isAfter(alert.since()));
   }
 
   /** Managers that can still reach each other agree on the first by name. */

@@ -152,6 +152,25 @@ class AlertControllerTest {
   }
 
   @Test
+  void doesNotResolveProblemThatBecameWorse() {
+    run(300, finding(FindingCode.DISK_FILLING, Severity.WARNING));
+    run(300, finding(FindingCode.DISK_FULL, Severity.WARNING));
+    assertSent("DISK_FILLING node/pi2", "DISK_FULL node/pi2");
+    run(300);
+    assertSent(
+        "DISK_FILLING node/pi2",
+        "DISK_FULL node/pi2",
+        "resolved: DISK_FILLING node/pi2 and 1 more");
+  }
+
+  @Test
+  void resolvesDeadNodeThatReturnsWithAnotherProblem() {
+    run(300, deadNode());
+    run(120, finding(FindingCode.DISK_FILLING, Severity.WARNING));
+    assertSent(ALERT, "resolved: " + ALERT);
+  }
+
+  @Test
   void newLeaderSendsNoDuplicateAndSendsResolution() {
     run(300, deadNode());
     restart(new NodeName("pi3"));
