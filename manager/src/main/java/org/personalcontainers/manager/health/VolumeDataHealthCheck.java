@@ -71,6 +71,11 @@ final class VolumeDataHealthCheck implements HealthCheck {
     if (volume.health(brick).filter(BrickHealth::metadataMissing).isPresent()) {
       return Optional.of("its .glusterfs directory was deleted");
     }
+    if (!canCompare(volume)) {
+      boolean checked = volume.bricks().size() == 1 && volume.health(brick).isPresent();
+      return Optional.of("this was detected earlier, and cannot be checked at the moment")
+          .filter(_ -> !checked && wasReported(volume, brick));
+    }
     List<String> missing = missingEntries(volume, brick);
     return missing.isEmpty()
         ? Optional.empty()
@@ -79,17 +84,27 @@ final class VolumeDataHealthCheck implements HealthCheck {
                 .formatted(VolumeState.describePaths(missing, missing.size())));
   }
 
+  /** A replacement has another path, so it does not inherit the finding. */
+  private static boolean wasReported(VolumeState volume, BrickLocation brick) {
+    String name = "Brick %s:%s of ".formatted(brick.node(), brick.path());
+    return volume.input().open().stream()
+        .anyMatch(
+            open -> open.code() == FindingCode.BRICK_EMPTIED && open.message().contains(name));
+  }
+
+  private static boolean canCompare(VolumeState volume) {
+    long listings = volume.brickHealth().filter(brick -> brick.rootEntries().isPresent()).count();
+    return listings >= Math.max(2, volume.bricks().size()) && volume.backlog() == 0;
+  }
+
   /**
-   * Returns the top-level entries that only this brick lacks, if no heal is pending. Gluster
-   * restores a deleted directory when a client looks it up, so only the others remain missing.
+   * Returns the top-level entries that only this brick lacks. Gluster restores a deleted directory
+   * when a client looks it up, so only the others remain missing.
    */
   private static List<String> missingEntries(VolumeState volume, BrickLocation brick) {
     List<List<String>> listings = new ArrayList<>();
     for (BrickLocation location : volume.bricks()) {
       volume.health(location).flatMap(BrickHealth::rootEntries).ifPresent(listings::add);
-    }
-    if (listings.size() < Math.max(2, volume.bricks().size()) || volume.backlog() > 0) {
-      return List.of();
     }
     List<String> own = listings.remove(volume.bricks().indexOf(brick));
     boolean complete = own.size() < StorageHealth.MAX_ROOT_ENTRIES;

@@ -165,4 +165,23 @@ class VolumeHealthCheckTest {
     assertTrue(
         only(FindingCode.DATABASE_ON_SHARED_VOLUME, inputs).message().contains("/opt/docker/pg"));
   }
+
+  @Test
+  void keepsEmptiedBrickUntilItIsCompleteOrReplaced() {
+    List<String> all = List.of("config", "media");
+    Finding open = only(FindingCode.BRICK_EMPTIED, listings(all, List.of("config"), 0));
+    Finding kept = only(FindingCode.BRICK_EMPTIED, listings(all, List.of("config"), 1).open(open));
+    only(FindingCode.BRICK_EMPTIED, HealthInputs.healthy().open(kept));
+    assertEquals(List.of(), listings(all, all, 0).open(kept).summary());
+
+    Finding ofReplacedBrick =
+        new Finding(
+            open.code(),
+            open.severity(),
+            open.subject(),
+            open.since(),
+            open.message().replace("brick.1", "brick.10"),
+            open.remedy());
+    assertEquals(List.of(), listings(all, List.of(), 1).open(ofReplacedBrick).summary());
+  }
 }
