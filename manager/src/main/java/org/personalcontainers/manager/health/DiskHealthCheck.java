@@ -35,6 +35,13 @@ final class DiskHealthCheck implements HealthCheck {
     input.nodes().keySet().forEach(node -> new NodeDisks(input, node, findings).check());
   }
 
+  /** Returns whether the node's manager has no space for its log. */
+  static boolean isSystemDiskFull(HealthInput input, NodeName node) {
+    return input.machine(node).stream()
+        .flatMap(machine -> machine.disks().stream())
+        .anyMatch(disk -> disk.system() && disk.space().availableBytes() < MIN_FREE_BYTES);
+  }
+
   private record NodeDisks(HealthInput input, NodeName node, FindingCollector findings) {
     void check() {
       add(
@@ -196,7 +203,10 @@ final class DiskHealthCheck implements HealthCheck {
     private String freeSpace(Disk disk) {
       List<String> steps = new ArrayList<>();
       if (disk.docker()) {
-        steps.add("Remove unused images with \"docker image prune --all\" on " + node + ".");
+        steps.add(
+            "Remove untagged images with \"docker image prune\" on "
+                + node
+                + ". With --all, it also deletes the images of stopped stacks, even those that cannot be pulled again.");
       }
       disk.volumes().stream()
           .flatMap(

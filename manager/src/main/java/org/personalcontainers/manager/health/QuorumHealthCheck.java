@@ -39,6 +39,16 @@ final class QuorumHealthCheck implements HealthCheck {
                 .formatted(
                     missing.size() == 1 ? "manager" : "managers",
                     NameListFormatter.format(missing));
+    List<NodeName> full =
+        input.status().managers().stream()
+            .map(ClusterStatus.Manager::node)
+            .filter(node -> DiskHealthCheck.isSystemDiskFull(input, node))
+            .toList();
+    long working = responding - full.stream().filter(node -> !missing.contains(node)).count();
+    if (!full.isEmpty() && working < quorum) {
+      reportFullDisks(full, unreachable + unavailableVolumes(input), findings);
+      return;
+    }
     String message =
         responding < quorum
             ? "The manager on %s has lost quorum: %d of %d managers are needed.%s It accepts no changes."
@@ -53,6 +63,20 @@ final class QuorumHealthCheck implements HealthCheck {
         responding < quorum
             ? restoreRemedy(input, missing)
             : "An election takes about 10 seconds. If this persists, check that TCP port 7673 is open between the managers, and run on each: journalctl -u personal-containers-manager");
+  }
+
+  /** Without a leader, only this code is sent as an alert, so it must name the cause. */
+  private static void reportFullDisks(
+      List<NodeName> nodes, String details, FindingCollector findings) {
+    String names = NameListFormatter.format(nodes);
+    findings.add(
+        FindingCode.QUORUM_LOST,
+        Severity.CRITICAL,
+        EventSubject.CLUSTER,
+        "The cluster has no leader and accepts no changes, because the system disk is full on %s.%s"
+            .formatted(names, details),
+        "Free space on %s. The manager then resumes by itself. To start, run there: sudo journalctl --vacuum-size=100M; sudo docker image prune"
+            .formatted(names));
   }
 
   /** Returns the leader that another manager follows, unless that is this manager. */

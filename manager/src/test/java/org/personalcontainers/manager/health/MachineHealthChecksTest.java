@@ -141,6 +141,17 @@ class MachineHealthChecksTest {
   }
 
   @Test
+  void namesFullDiskOfOnlyManagerAsCauseOfQuorumLoss() {
+    inputs = HealthInputs.of("one-fresh-node").withoutLeader();
+    setDisks(HealthInputs.PI1, systemDisk(ext4(400)));
+    Finding finding = inputs.findings().getFirst();
+    assertEquals("QUORUM_LOST cluster", inputs.summary().getFirst());
+    assertTrue(
+        finding.message().endsWith("because the system disk is full on pi1."), finding.message());
+    assertTrue(finding.remedy().startsWith("Free space on pi1."), finding.remedy());
+  }
+
+  @Test
   void fillingDiskIsReportedFrom90PercentUntilBelow88() {
     setDisks(PI2, brickDisk(ext4(1600)));
     assertEquals(List.of(), inputs.summary());
