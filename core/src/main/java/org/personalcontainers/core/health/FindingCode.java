@@ -20,6 +20,7 @@ public enum FindingCode {
   // Network
   PORT_BLOCKED(10),
   NETWORK_PARTITION(15),
+  UDP_NOT_CHECKED(120),
 
   // Machines
   DISK_FULL(0),

@@ -62,6 +62,22 @@ final class NetworkHealthCheck implements HealthCheck {
                 .forEach(peer -> links.add(new Link(node, peer))));
     checkPartitions(links, reports.keySet(), findings);
     checkPorts(blockedLinks(input, links, reports), findings);
+    reports.forEach((node, network) -> checkUdpProbes(node, network, findings));
+  }
+
+  /** An agent loads the table before it probes its first peer. */
+  private static void checkUdpProbes(
+      NodeName node, NetworkHealth network, FindingCollector findings) {
+    if (!network.answersUdpProbes() && !network.peers().isEmpty()) {
+      findings.add(
+          FindingCode.UDP_NOT_CHECKED,
+          Severity.INFO,
+          EventSubject.node(node),
+          "The agent on %s cannot answer UDP probes, so a blocked UDP port of that node is not detected."
+              .formatted(node),
+          "It needs nftables with NAT support. For the error, run on %s: journalctl -u personal-containers-agent"
+              .formatted(node));
+    }
   }
 
   /** A node that neither reports nor exchanges packets with any other node is simply down. */

@@ -16,10 +16,10 @@ final class SwarmHealthCheck implements HealthCheck {
 
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    if (findings.has(
-        FindingCode.QUORUM_LOST, FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION)) {
+    if (findings.has(FindingCode.QUORUM_LOST)) {
       return;
     }
+    boolean networkFails = findings.has(FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION);
     PlanningInput cluster = input.cluster();
     if (!cluster.areMembersKnown()) {
       findings.add(
@@ -32,12 +32,14 @@ final class SwarmHealthCheck implements HealthCheck {
                   .limit(3)
                   .map(problem -> " " + problem)
                   .collect(Collectors.joining()),
-          "Docker must run on a majority of the manager nodes. Run on each: " + DOCKER_LOG);
+          (networkFails ? "Fix the network findings first. " : "")
+              + "Docker must run on a majority of the manager nodes. Run on each: "
+              + DOCKER_LOG);
       return;
     }
     for (NodeName node : cluster.statuses().keySet()) {
       EventSubject subject = EventSubject.node(node);
-      if (!findings.explainsOutageOf(node)) {
+      if (!networkFails && !findings.explainsOutageOf(node)) {
         problem(cluster, node)
             .ifPresent(
                 message ->

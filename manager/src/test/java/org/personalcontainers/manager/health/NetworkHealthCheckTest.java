@@ -15,7 +15,9 @@ import org.personalcontainers.core.health.ClusterPort;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NetworkHealth.Peer;
 import org.personalcontainers.core.health.NetworkHealth.Reachability;
+import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.Fact;
 
 class NetworkHealthCheckTest {
   private final HealthInputs inputs =
@@ -121,6 +123,24 @@ class NetworkHealthCheckTest {
     inputs.network(PI3, peers(fails(PI1, Reachability.INBOUND_ONLY)));
 
     assertEquals(List.of("NETWORK_PARTITION node/pi1"), inputs.summary());
+  }
+
+  @Test
+  void blockedPortDoesNotHideSwarmWithoutLeader() {
+    inputs.network(PI1, peers(reaches(PI2, VXLAN)));
+    inputs.network(PI2, peers());
+    assertEquals(List.of("PORT_BLOCKED node/pi2"), inputs.summary());
+
+    inputs.statuses(status -> status.withCluster(Fact.unknown("the swarm has no leader")));
+    assertEquals(List.of("PORT_BLOCKED node/pi2", "SWARM_UNAVAILABLE cluster"), inputs.summary());
+  }
+
+  @Test
+  void advisesIfNodeCannotAnswerUdpProbes() {
+    inputs.network(PI2, new NetworkHealth(false, List.of(reaches(PI1))));
+
+    assertEquals(List.of("UDP_NOT_CHECKED node/pi2"), inputs.summary());
+    assertEquals(Severity.INFO, inputs.findings().getFirst().severity());
   }
 
   private void assertFinding(String summary, String message) {
