@@ -119,14 +119,20 @@ public final class LeaderForwarder implements RequestHandler {
     try {
       do {
         Future<ServerResponse> done = sender.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        if (done != null) {
-          if (!attempts.getFirst().isDone()) {
-            avoidGroupUntil = System.nanoTime() + AVOID_GROUP_FOR.toNanos();
-          }
+        if (attempts.getFirst().isDone()) {
+          return attempts.getFirst().get();
+        }
+        // The second attempt counts only if the leader answered it.
+        if (done != null && done.state() == Future.State.SUCCESS) {
+          avoidGroupUntil = System.nanoTime() + AVOID_GROUP_FOR.toNanos();
           return done.get();
         }
-        if (read && useGroup && attempts.size() == 1 && isOverdue(request, start, GROUP_TIMEOUT)) {
-          attempts.add(sender.submit(() -> send(leader, request, caller, false)));
+        if (read
+            && useGroup
+            && attempts.size() == 1
+            && isOverdue(request, start, GROUP_TIMEOUT)
+            && address(leader).isPresent()) {
+          attempts.add(sender.submit(() -> forwardOverHttps(leader, request, caller)));
         }
         if (isStatusRequest(request) && isOverdue(request, start, STATUS_TIMEOUT)) {
           return api.handleAs(request, caller);

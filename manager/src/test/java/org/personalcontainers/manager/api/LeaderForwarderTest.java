@@ -1,12 +1,14 @@
 package org.personalcontainers.manager.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
@@ -71,6 +74,21 @@ class LeaderForwarderTest {
       assertEquals(
           List.of("manager pi1 GET /v1/status for anna", "manager pi1 PUT /v1/spec for anna"),
           received);
+    }
+  }
+
+  @Test
+  void keepsWaitingForGroupIfHttpsFails() throws Exception {
+    try (ServerSocket broken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      LeaderForwarder follower = follower(broken.getLocalPort());
+      fixture.cluster().connect(new UnresponsiveLeader(ApiFixture.PI1));
+      FutureTask<ServerResponse> task = new FutureTask<>(() -> follower.handle(get("/v1/spec")));
+      Thread.startVirtualThread(task);
+
+      broken.accept().close();
+
+      assertThrows(TimeoutException.class, () -> task.get(500, TimeUnit.MILLISECONDS));
+      task.cancel(true);
     }
   }
 
