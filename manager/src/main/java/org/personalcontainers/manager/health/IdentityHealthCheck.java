@@ -6,6 +6,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.join.AdmissionRevocation;
 
@@ -28,10 +29,17 @@ final class IdentityHealthCheck implements HealthCheck {
               EventSubject.node(node.name()),
               "The machine at %s has no certificate for node %s, so the cluster cannot manage it. Its identity was deleted, or it was reinstalled. Its key is %s."
                   .formatted(node.address(), node.name(), key.group(1)),
-              "If the agent's log on %s shows the same key, run: pcctl node replace %s"
-                  .formatted(node.name(), node.name()));
+              remedy(node.name(), input));
         }
       }
     }
+  }
+
+  private static String remedy(NodeName node, HealthInput input) {
+    return input.status().managers().stream().allMatch(manager -> manager.node().equals(node))
+        ? "It is the only manager, so do not delete /var/lib/personal-containers/manager, the only copy of the cluster's state. Restore /var/lib/personal-containers/identity on %s from a backup, and reboot it."
+            .formatted(node)
+        : "If the agent's log on %s shows the same key, run: pcctl node replace %s"
+            .formatted(node, node);
   }
 }

@@ -178,4 +178,28 @@ class ControlPlaneHealthChecksTest {
 
     assertTrue(finding.message().contains(fresh.fingerprint().toString()), finding.message());
   }
+
+  @Test
+  void doesNotAdviseReplacingTheOnlyManager() {
+    HealthInputs single = HealthInputs.of("one-fresh-node");
+    single
+        .unreachable(HealthInputs.PI1)
+        .cluster()
+        .observe(
+            HealthInputs.PI1,
+            new Observation.Unreachable(
+                "found an unauthenticated peer with key ab12", Duration.ZERO));
+    single
+        .cluster()
+        .write(
+            List.of(
+                new DocumentWrite.Put(
+                    DocumentName.of("admission", HealthInputs.PI1),
+                    DocumentWrite.ABSENT,
+                    DocumentContent.of("{}"))));
+
+    String remedy = single.findings().getFirst().remedy();
+
+    assertTrue(remedy.startsWith("It is the only manager, so do not delete"), remedy);
+  }
 }
