@@ -277,9 +277,10 @@ public record HostChecks(
     String message =
         "The node has the hosts entries or bricks of a cluster, but no identity in it. It may still run that cluster's services and store its data.";
     String remedy =
-        "If the cluster still exists, delete nothing, and run on another manager node: pcctl cluster status\n"
-            + "If this was the only manager, restore /var/lib/personal-containers/identity from a backup.\n"
-            + "To reuse the node in a new cluster, see Uninstall in the troubleshooting guide.";
+        """
+        If the cluster still exists, delete nothing, and run on another manager node: pcctl cluster status
+        If this was the only manager, restore /var/lib/personal-containers/identity from a backup.
+        To reuse the node in a new cluster, see Uninstall in the troubleshooting guide.""";
     return status.swarm().ifKnown().filter(SwarmMembership.Member.class::isInstance).isPresent()
         ? check("identity").failed(message, remedy)
         : check("identity").warning(message, remedy);
