@@ -65,12 +65,12 @@ final class ManagerFaults {
   private static final class DamagedRaftLog extends RoleFault {
     private static final String OVERWRITE_MIDDLE_OF_LOG =
         """
-        set -e
-        systemctl stop %1$s
+        systemctl mask --runtime --now %1$s
         log=$(ls -v %2$s/manager/raft/log/log-*.log | head -n 1)
         used=$(tr -d '\\0' < "$log" | wc -c)
         dd if=/dev/urandom of="$log" bs=1 count=64 seek=$((used / 2)) conv=notrunc
         sha256sum < "$log"
+        systemctl unmask --runtime %1$s
         systemctl start %1$s
         """
             .formatted(MANAGER, STATE);
