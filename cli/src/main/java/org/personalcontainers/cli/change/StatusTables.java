@@ -113,9 +113,22 @@ public final class StatusTables {
     rows.add(List.of("Health:", status.health().health().name()));
     rows.add(List.of("State:", StateLabels.of(shortState(status))));
     rows.add(
-        List.of("Leader:", status.leader().map(leader -> leader + quorum(status)).orElse("none")));
+        List.of(
+            "Leader:",
+            status
+                .leader()
+                .map(leader -> leader + quorum(status))
+                .orElseGet(() -> noLeader(status))));
     status.cached().map(StatusTables::cachedRow).ifPresent(rows::add);
     return new TextTable(rows);
+  }
+
+  /** Unless quorum is lost, the other managers have a leader. */
+  private static String noLeader(ClusterStatus status) {
+    return status.health().findings().stream()
+            .anyMatch(finding -> finding.code() == FindingCode.QUORUM_LOST)
+        ? "none"
+        : "not connected to this manager";
   }
 
   /** Returns how many of the Raft members the leader can reach, including itself. */

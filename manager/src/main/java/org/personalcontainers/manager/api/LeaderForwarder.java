@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoint;
@@ -48,13 +49,13 @@ public final class LeaderForwarder implements RequestHandler {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** After this time, a read is also sent over HTTPS. */
+  /** After this time, a read is also sent over HTTPS, and the follower prepares its own status. */
   private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(2);
 
   /** How long all requests use HTTPS after it was faster than the group. */
   private static final Duration AVOID_GROUP_FOR = Duration.ofMinutes(1);
 
-  /** After this time, the follower reports the status itself, which takes up to four seconds. */
+  /** After this time, the follower returns its own status if it is ready. */
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(4500);
 
   /** How often a waiting request checks whether the leader has changed. */
@@ -116,6 +117,8 @@ public final class LeaderForwarder implements RequestHandler {
         new ExecutorCompletionService<>(Thread::startVirtualThread);
     List<Future<ServerResponse>> attempts = new ArrayList<>();
     attempts.add(sender.submit(() -> send(leader, request, caller, useGroup)));
+    FutureTask<ServerResponse> local = new FutureTask<>(() -> api.handleAs(request, caller));
+    boolean localStarted = false;
     try {
       do {
         Future<ServerResponse> done = sender.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -134,14 +137,21 @@ public final class LeaderForwarder implements RequestHandler {
             && address(leader).isPresent()) {
           attempts.add(sender.submit(() -> forwardOverHttps(leader, request, caller)));
         }
-        if (isStatusRequest(request) && isOverdue(request, start, STATUS_TIMEOUT)) {
-          return api.handleAs(request, caller);
+        if (isStatusRequest(request) && isOverdue(request, start, GROUP_TIMEOUT)) {
+          if (!localStarted) {
+            Thread.startVirtualThread(local);
+            localStarted = true;
+          }
+          if (local.isDone() && isOverdue(request, start, STATUS_TIMEOUT)) {
+            return local.get();
+          }
         }
       } while (canStillRespond(role, request));
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     } finally {
       attempts.forEach(attempt -> attempt.cancel(true));
+      local.cancel(true);
     }
     return read
         ? route(request, caller, start)
