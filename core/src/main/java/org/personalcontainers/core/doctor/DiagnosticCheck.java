@@ -40,7 +40,7 @@ public record DiagnosticCheck(String name, Optional<NodeName> node) {
   public <T> DiagnosticResult given(Fact<T> fact, Function<T, DiagnosticResult> evaluate) {
     return switch (fact) {
       case Fact.Known<T>(T value) -> evaluate.apply(value);
-      case Fact.Unknown<T>(String reason) -> skipped("Not checked: " + reason + ".");
+      case Fact.Unknown<T>(String reason) -> skipped("Unknown: " + reason + ".");
     };
   }
 }

@@ -49,7 +49,7 @@ class DoctorOnNodesTest {
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.bootstrap();
-    if (!LabIngress.isServing(pi1)) {
+    if (!pi1.output("pcctl", "stack", "ls").contains("core")) {
       LabIngress ingress = new LabIngress(lab);
       ingress.load(_ -> {});
       ingress.deploy(pi1);
@@ -97,7 +97,7 @@ class DoctorOnNodesTest {
       assertLine("ok +" + check + " +all ", result);
     }
 
-    assertLine("warning: domain: " + LabIngress.DOMAIN + " does not resolve", result);
+    assertLine("warning: domain: \\w+.lab.test does not resolve", result);
     assertFalse(pi1.output("ls", "-A", "/opt/docker").contains("doctor"));
   }
 
