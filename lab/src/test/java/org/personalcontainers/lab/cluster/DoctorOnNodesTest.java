@@ -145,7 +145,8 @@ class DoctorOnNodesTest {
   @Order(4)
   void worksWithoutQuorumAndWithoutManager() {
     List<RealNode> stopped = List.of(pi2, pi3);
-    stopped.forEach(node -> node.output("systemctl", "stop", MANAGER));
+    // The leader would start a manager that is only stopped.
+    stopped.forEach(node -> node.output("systemctl", "mask", "--runtime", "--now", MANAGER));
     try {
       Await.until(
           TIMEOUT,
@@ -161,6 +162,7 @@ class DoctorOnNodesTest {
       assertLine("ok +volume +pi2 ", local);
       assertLine("failed: manager: Only this node was checked", local);
     } finally {
+      stopped.forEach(node -> node.output("systemctl", "unmask", "--runtime", MANAGER));
       stopped.forEach(node -> node.output("systemctl", "start", MANAGER));
     }
     awaitHealthy();
