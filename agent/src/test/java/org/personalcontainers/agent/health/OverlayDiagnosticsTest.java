@@ -37,8 +37,8 @@ class OverlayDiagnosticsTest {
   void oneRespondingTaskPerNodeIsEnough() throws IOException {
     assertEquals(
         List.of(
-            "PASSED Packets of 1450 bytes pass from pi1 to pi2, pi3 on the network \"proxy\".",
-            "PASSED The name tasks.blog_web resolves to a task on pi2 in containers on pi1."),
+            "PASSED Packets of 1450 bytes reach other nodes on the network \"proxy\".",
+            "PASSED Service names resolve to tasks on other nodes."),
         interpret("mtu 1450\n10.0.1.12 NONE\n10.0.1.22 ALL\n10.0.1.13 ALL\ndns 10.0.1.12"));
   }
 
