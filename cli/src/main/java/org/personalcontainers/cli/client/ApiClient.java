@@ -207,6 +207,7 @@ public final class ApiClient implements AutoCloseable {
         call.endpoint().idempotent()
             || "true".equals(call.query().get(ApiParameters.DRY_RUN.name()));
     long deadline = System.nanoTime() + retryFor.toNanos();
+    Optional<ClientResponse> lastError = Optional.empty();
     for (int retries = 0; ; retries++) {
       String method = call.endpoint().method();
       try {
@@ -214,12 +215,16 @@ public final class ApiClient implements AutoCloseable {
         if (!canRetry(response, repeatable) || System.nanoTime() - deadline >= 0) {
           return response;
         }
+        lastError = Optional.of(response);
       } catch (RequestNotSentException e) {
         throw CliException.unreachable(
             name() + " is unreachable: " + e.getMessage() + "\n" + unreachableHint());
       } catch (IOException e) {
         if (!repeatable || System.nanoTime() - deadline >= 0) {
-          throw connectionLost(method, target, e);
+          // The last attempt may have had little time, so an earlier response explains more.
+          return lastError
+              .filter(_ -> method.equals("GET"))
+              .orElseThrow(() -> connectionLost(method, target, e));
         }
       }
       if (retries >= SILENT_RETRIES) {
