@@ -42,8 +42,7 @@ final class StuckStepStatusTest {
       assertTrue(status.contains("State:    Retrying\n"), status);
       assertTrue(
           status.contains(
-              "RECONCILIATION_BLOCKED: Retrying: pi1: mount volume docker at /opt/docker: no brick"
-                  + " is reachable."),
+              "Retrying: pi1: mount volume docker at /opt/docker: no brick is reachable."),
           status);
     }
   }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -72,8 +73,9 @@ final class VolumeHealthCheck implements HealthCheck {
         describeMount(volume, status)
             .map(
                 problem ->
-                    "Volume \"%s\" is unavailable on %s: %s."
-                        .formatted(volume.name(), status.node(), problem))
+                    "Volume \"%s\" is unavailable on %s: %s.%s"
+                        .formatted(
+                            volume.name(), status.node(), problem, retryReason(volume, status)))
             .ifPresent(sentences::add);
       }
     }
@@ -86,6 +88,17 @@ final class VolumeHealthCheck implements HealthCheck {
           String.join(" ", sentences.subList(0, Math.min(3, sentences.size()))),
           "The cluster restores mounts automatically. If this persists, run: pcctl cluster plan");
     }
+  }
+
+  /** Returns why the agent's attempts to mount the volume fail, or an empty string. */
+  private static String retryReason(VolumeState volume, NodeStatus status) {
+    return volume.input().status().waiting().stream()
+        .filter(wait -> wait.kind() == PlanResponse.Kind.NODE)
+        .filter(wait -> wait.node().filter(status.node()::equals).isPresent())
+        .filter(wait -> wait.subject().startsWith("mount volume " + volume.name() + " "))
+        .map(wait -> " " + ReconciliationHealthCheck.capitalize(wait.text()) + ".")
+        .findFirst()
+        .orElse("");
   }
 
   /** A node that is still joining the swarm has no mount yet. */
