@@ -133,15 +133,7 @@ public final class Manager implements AutoCloseable {
     RequestHandler leaderForwarder =
         cloneDetector.guard(
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
-    var next = new MetricsCertificateEndpoint(lifecycle, clock, leaderForwarder);
-    RequestHandler routes =
-        new ManagerMetrics(
-            metrics,
-            lifecycle,
-            () -> lifecycle.health().flatMap(HealthMonitor::latest),
-            clock,
-            api.authenticator()::canReadMetrics,
-            next);
+    RequestHandler routes = withMetrics(leaderForwarder, metrics, lifecycle, api, clock);
 
     BoundedHttpServer socket =
         openSocket(
@@ -160,6 +152,21 @@ public final class Manager implements AutoCloseable {
             Thread.startVirtualThread(usage::run),
             Thread.startVirtualThread(() -> startKeyLifetimes(keys)));
     return new Manager(lifecycle, socket, tlsServer, eventLog, backgroundTasks);
+  }
+
+  private static RequestHandler withMetrics(
+      RequestHandler next,
+      ReconcileCounters counters,
+      ClusterLifecycle lifecycle,
+      ManagerApi api,
+      InstantSource clock) {
+    return new ManagerMetrics(
+        counters,
+        lifecycle,
+        () -> lifecycle.health().flatMap(HealthMonitor::latest),
+        clock,
+        api.authenticator()::canReadMetrics,
+        new MetricsCertificateEndpoint(lifecycle, clock, next));
   }
 
   private static ClusterLifecycle resumeCluster(
