@@ -23,6 +23,7 @@ final class HostStepExecutor {
 
   private StepResult execute(HostStep step, HostStatus status) {
     return switch (step) {
+      case HostStep.StartJob _, HostStep.RemoveJob _ -> StepResults.retry("jobs are not available");
       case HostStep.WriteHosts write when status.hosts().equals(write.hosts()) ->
           StepResults.done();
       case HostStep.WriteHosts write -> StepResults.from(host.writeHosts(write.hosts()));

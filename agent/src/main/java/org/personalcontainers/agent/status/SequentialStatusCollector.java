@@ -38,6 +38,7 @@ public final class SequentialStatusCollector {
         host.bricks(),
         host.mounts(),
         docker.version(),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -89,6 +89,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
         bricksResult.get(),
         mountsResult.get(),
         docker.version(),
+        Optional.empty(),
         Optional.empty());
   }
 }

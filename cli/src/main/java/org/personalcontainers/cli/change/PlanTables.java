@@ -69,6 +69,7 @@ public final class PlanTables {
   private static String label(PlanResponse.Kind kind) {
     return switch (kind) {
       case NODE -> "node";
+      case OPERATION -> "operation";
       case DEPENDENCY -> "step";
       case SAFETY -> "safety";
       case APPROVAL -> "approval";

@@ -127,6 +127,31 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .parameters(APPROVAL)
           .returns(ApprovalList.Approval.class);
+  public static final ApiEndpoint<NoBody, OperationList> LIST_OPERATIONS =
+      declare("GET", "/v1/operations", "List the running and the most recent operations")
+          .role(VIEWER)
+          .returns(OperationList.class);
+  public static final ApiEndpoint<NoBody, OperationList.Item> GET_OPERATION =
+      declare("GET", "/v1/operations/{operation}", "Get an operation and its progress")
+          .role(VIEWER)
+          .parameters(ApiParameters.OPERATION, HASH, WAIT)
+          .returns(OperationList.Item.class);
+  public static final ApiEndpoint<NoBody, OperationList.Item> CANCEL_OPERATION =
+      declare(
+              "POST",
+              "/v1/operations/{operation}/cancel",
+              "Cancel an operation; 409 if it has finished or cannot be canceled")
+          .role(ADMIN)
+          .parameters(ApiParameters.OPERATION, DRY_RUN)
+          .returns(OperationList.Item.class);
+  public static final ApiEndpoint<NoBody, OperationList.Item> RETRY_OPERATION =
+      declare(
+              "POST",
+              "/v1/operations/{operation}/retry",
+              "Allow a new attempt after an operation that cluster.yml requires has failed or was canceled")
+          .role(ADMIN)
+          .parameters(ApiParameters.OPERATION, DRY_RUN)
+          .returns(OperationList.Item.class);
   public static final ApiEndpoint<NoBody, NetworkList> LIST_NETWORKS =
       declare("GET", "/v1/networks", "List the networks in the spec")
           .role(VIEWER)

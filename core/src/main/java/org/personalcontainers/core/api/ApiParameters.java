@@ -6,6 +6,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SecretName;
@@ -48,6 +49,12 @@ public final class ApiParameters {
           ApprovalId.class,
           "Approval ID",
           "to list approvals, run: pcctl cluster approvals");
+  public static final ApiParameter<OperationId> OPERATION =
+      new ApiParameter<>(
+          "operation",
+          OperationId.class,
+          "Operation ID",
+          "to list operations, run: pcctl operation ls");
   public static final ApiParameter<JoinKeyId> JOIN_KEY =
       new ApiParameter<>(
           "key", JoinKeyId.class, "Join key ID", "to list join keys, run: pcctl cluster key ls");

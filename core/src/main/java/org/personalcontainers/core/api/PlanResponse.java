@@ -49,6 +49,8 @@ public record PlanResponse(
     NODE,
     /** Another step must run first or is still running. */
     DEPENDENCY,
+    /** A running operation. */
+    OPERATION,
     /** The safety check does not allow the step now. */
     SAFETY,
     /** An operator's approval. */

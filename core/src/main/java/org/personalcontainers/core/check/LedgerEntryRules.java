@@ -36,6 +36,17 @@ final class LedgerEntryRules {
 
   void check(WriteLedger step) {
     switch (step.entry()) {
+      case LedgerEntry.OperationStarted(var task) ->
+          context
+              .ledger()
+              .operations()
+              .conflictWith(task)
+              .ifPresent(other -> createdTwice(step, "operation " + other.id() + " is running"));
+      case LedgerEntry.OperationFinished finished -> {
+        if (!context.ledger().operations().isRunning(finished.id())) {
+          notRecorded(step, "the operation is not running");
+        }
+      }
       case LedgerEntry.SwarmPending pending -> {
         if (!(context.ledger().swarm() instanceof SwarmRecord.NotCreated)) {
           createdTwice(step, "the swarm is already recorded as " + context.ledger().swarm());

@@ -45,6 +45,7 @@ public final class PlanValidator {
     new UnmanagedResourceRules(context, violations).check(step);
     new LedgerRules(context, violations).check(step);
     new ApprovalRules(context, violations).check(step);
+    new JobRules(context, violations).check(step);
     new QuorumPreservationRules(context, violations).check(step);
     switch (step) {
       case NodeStep nodeStep -> checkNodeStep(nodeStep);
@@ -59,6 +60,7 @@ public final class PlanValidator {
       return;
     }
     switch (nodeStep) {
+      case HostStep.StartJob _, HostStep.RemoveJob _ -> {}
       case HostStep step -> violations.requireKnown(status.get().host(), "host status", step);
       case SwarmStep step -> new SwarmRules(context, violations).check(step, status.get());
       case StorageStep step -> new StorageRules(context, violations).check(step, status.get());

@@ -36,7 +36,7 @@ public final class AgentProtocol {
   }
 
   private static final class Ledgers {
-    static final TypeCodec CODEC = new CodecFactory().of(Ledger.class);
+    static final TypeCodec CODEC = CodecFactory.forStoredState().of(Ledger.class);
   }
 
   private static final class Specs {

@@ -6,9 +6,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.PeerId;
@@ -30,7 +32,8 @@ public record Ledger(
     SortedMap<NetworkName, SortedMap<NodeName, Subnet>> ranges,
     SortedMap<VolumeName, VolumeRecord> volumes,
     SortedSet<ApprovalId> approvals,
-    Optional<SortedSet<NodeName>> removed) {
+    Optional<SortedSet<NodeName>> removed,
+    @StoredDefault("{\"all\":[]}") Operations operations) {
   public Ledger {
     peers = SortedCopies.copy(peers);
     ranges = SortedCopies.copy(ranges);
@@ -39,7 +42,7 @@ public record Ledger(
     removed = removed.filter(names -> !names.isEmpty()).map(SortedCopies::copy);
   }
 
-  /** Creates a ledger without removed nodes. */
+  /** Creates a ledger without removed nodes and operations. */
   public Ledger(
       ClusterId cluster,
       long revision,
@@ -48,7 +51,16 @@ public record Ledger(
       SortedMap<NetworkName, SortedMap<NodeName, Subnet>> ranges,
       SortedMap<VolumeName, VolumeRecord> volumes,
       SortedSet<ApprovalId> approvals) {
-    this(cluster, revision, swarm, peers, ranges, volumes, approvals, Optional.empty());
+    this(
+        cluster,
+        revision,
+        swarm,
+        peers,
+        ranges,
+        volumes,
+        approvals,
+        Optional.empty(),
+        Operations.NONE);
   }
 
   /** Returns the ledger of a new cluster. */
@@ -114,7 +126,8 @@ public record Ledger(
             record instanceof VolumeRecord.Local local
                 ? withDirectoriesPending(node, local)
                 : record);
-    return new Ledger(cluster, revision, swarm, peers, ranges, updated, approvals, removed);
+    return new Ledger(
+        cluster, revision, swarm, peers, ranges, updated, approvals, removed, operations);
   }
 
   private static VolumeRecord withDirectoriesPending(NodeName node, VolumeRecord.Local local) {
@@ -126,17 +139,27 @@ public record Ledger(
 
   private Ledger with(long newRevision, SortedSet<NodeName> newRemoved) {
     return new Ledger(
-        cluster, newRevision, swarm, peers, ranges, volumes, approvals, Optional.of(newRemoved));
+        cluster,
+        newRevision,
+        swarm,
+        peers,
+        ranges,
+        volumes,
+        approvals,
+        Optional.of(newRemoved),
+        operations);
   }
 
   Ledger with(SwarmRecord record) {
-    return new Ledger(cluster, revision, record, peers, ranges, volumes, approvals, removed);
+    return new Ledger(
+        cluster, revision, record, peers, ranges, volumes, approvals, removed, operations);
   }
 
   Ledger with(NodeName node, PeerId id) {
     TreeMap<NodeName, PeerId> updated = new TreeMap<>(peers);
     updated.put(node, id);
-    return new Ledger(cluster, revision, swarm, updated, ranges, volumes, approvals, removed);
+    return new Ledger(
+        cluster, revision, swarm, updated, ranges, volumes, approvals, removed, operations);
   }
 
   Ledger with(NetworkName network, NodeName node, Subnet range) {
@@ -144,13 +167,20 @@ public record Ledger(
     inner.put(node, range);
     TreeMap<NetworkName, SortedMap<NodeName, Subnet>> updated = new TreeMap<>(ranges);
     updated.put(network, SortedCopies.copy(inner));
-    return new Ledger(cluster, revision, swarm, peers, updated, volumes, approvals, removed);
+    return new Ledger(
+        cluster, revision, swarm, peers, updated, volumes, approvals, removed, operations);
   }
 
   Ledger with(VolumeName volume, VolumeRecord record) {
     TreeMap<VolumeName, VolumeRecord> updated = new TreeMap<>(volumes);
     updated.put(volume, record);
-    return new Ledger(cluster, revision, swarm, peers, ranges, updated, approvals, removed);
+    return new Ledger(
+        cluster, revision, swarm, peers, ranges, updated, approvals, removed, operations);
+  }
+
+  public Ledger with(Operations updated) {
+    return new Ledger(
+        cluster, revision, swarm, peers, ranges, volumes, approvals, removed, updated);
   }
 
   /** Adds the operator's approval of one step. */
@@ -171,6 +201,7 @@ public record Ledger(
   }
 
   private Ledger withApprovals(SortedSet<ApprovalId> newApprovals) {
-    return new Ledger(cluster, revision, swarm, peers, ranges, volumes, newApprovals, removed);
+    return new Ledger(
+        cluster, revision, swarm, peers, ranges, volumes, newApprovals, removed, operations);
   }
 }

@@ -1,6 +1,10 @@
 package org.personalcontainers.core.ledger;
 
 import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.Subnet;
@@ -14,6 +18,12 @@ import org.personalcontainers.core.status.VolumeId;
  * dispatched.
  */
 public sealed interface LedgerEntry {
+  /** Starts an operation that follows from the spec. See {@code OperationSteps.start}. */
+  record OperationStarted(OperationTask task) implements LedgerEntry {}
+
+  record OperationFinished(OperationId id, Operation.State state, Optional<String> message)
+      implements LedgerEntry {}
+
   record SwarmPending(NodeName node) implements LedgerEntry {}
 
   /**

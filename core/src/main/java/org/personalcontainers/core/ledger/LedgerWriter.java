@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.spec.NodeName;
 
 /** Applies an entry to a ledger if it is a valid transition from the ledger's current state. */
@@ -24,6 +27,8 @@ public final class LedgerWriter {
 
   public static Outcome write(Ledger ledger, LedgerEntry entry) {
     return switch (entry) {
+      case LedgerEntry.OperationStarted started -> startOperation(ledger, started.task());
+      case LedgerEntry.OperationFinished finished -> finishOperation(ledger, finished);
       case LedgerEntry.SwarmPending pending -> recordSwarmPending(ledger, pending);
       case LedgerEntry.SwarmMoved moved -> moveSwarm(ledger, moved);
       case LedgerEntry.SwarmAbandoned abandoned -> abandonSwarm(ledger, abandoned);
@@ -39,6 +44,27 @@ public final class LedgerWriter {
       case LedgerEntry.BrickReplacementPending pending -> recordReplacementPending(ledger, pending);
       case LedgerEntry.BrickReplaced replaced -> recordBrickReplaced(ledger, replaced);
     };
+  }
+
+  private static Outcome startOperation(Ledger ledger, OperationTask task) {
+    Operations operations = ledger.operations();
+    return operations
+        .conflictWith(task)
+        .map(other -> rejected("operation " + other.id() + " is still running"))
+        .orElseGet(
+            () ->
+                written(
+                    ledger.with(operations.withStarted(task, Operation.SPEC, ledger.revision()))));
+  }
+
+  private static Outcome finishOperation(Ledger ledger, LedgerEntry.OperationFinished entry) {
+    return ledger
+        .operations()
+        .get(entry.id())
+        .filter(Operation::isRunning)
+        .map(running -> running.finished(entry.state(), entry.message(), ledger.revision()))
+        .map(finished -> written(ledger.with(ledger.operations().with(finished))))
+        .orElseGet(() -> rejected("operation " + entry.id() + " is not running"));
   }
 
   private static Outcome recordSwarmPending(Ledger ledger, LedgerEntry.SwarmPending entry) {

@@ -3,6 +3,7 @@ package org.personalcontainers.core.plan;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Step;
 
@@ -24,6 +25,15 @@ public record DeferredChange(String subject, Optional<NodeName> node, Reason rea
 
     /** A running job holds the lock. */
     record Busy(Step running) implements Reason {}
+
+    /**
+     * An operation is working on it. Report this in every pass while the operation runs.
+     *
+     * @param phase what it is doing, such as "copying files"
+     * @param total the amount of work in this phase, in any unit; 0 if unknown
+     */
+    record InProgress(OperationId operation, String phase, long done, long total)
+        implements Reason {}
 
     /** The step could currently cause a loss of quorum or data. */
     record Unsafe(List<String> reasons) implements Reason {
@@ -59,6 +69,7 @@ public record DeferredChange(String subject, Optional<NodeName> node, Reason rea
       case Reason.Prerequisite prerequisite -> false;
       case Reason.Queued queued -> false;
       case Reason.Busy busy -> false;
+      case Reason.InProgress progress -> false;
       case Reason.Unsafe unsafe -> false;
     };
   }

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.plan;
 
 import java.util.StringJoiner;
+import org.personalcontainers.core.operation.OperationProgress;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.step.Step;
 
@@ -37,6 +38,8 @@ public final class PlanFormatter {
       case Reason.Prerequisite(String prerequisite) -> "waiting for " + prerequisite;
       case Reason.Queued(Step step) -> "queued after \"" + step.description() + "\"";
       case Reason.Busy(Step running) -> "waiting for \"" + running.description() + "\" to finish";
+      case Reason.InProgress(var id, String phase, long done, long total) ->
+          "operation " + id + ": " + new OperationProgress(phase, done, total).text();
       case Reason.Unsafe(var reasons) -> "currently unsafe: " + String.join("; ", reasons);
       case Reason.NeedsApproval(var approval, var step) ->
           "requires approval " + approval + ": \"" + step.description() + "\"";

@@ -1,8 +1,12 @@
 package org.personalcontainers.core.status;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
@@ -14,6 +18,7 @@ import org.personalcontainers.core.spec.VolumeName;
  * @param engineVersion the version of Docker Engine; empty until it has responded
  * @param unhealthyContainers the IDs of the last containers that failed their health check; empty
  *     if there are none
+ * @param backgroundJobs empty if there are none
  */
 public record NodeStatus(
     NodeName node,
@@ -27,7 +32,29 @@ public record NodeStatus(
     Fact<SortedMap<VolumeName, BrickRootContent>> bricks,
     Fact<SortedMap<HostPath, MountStatus>> mounts,
     Optional<String> engineVersion,
-    Optional<List<String>> unhealthyContainers) {
+    Optional<List<String>> unhealthyContainers,
+    Optional<List<JobReport>> backgroundJobs) {
+  public NodeStatus {
+    backgroundJobs = backgroundJobs.filter(jobs -> !jobs.isEmpty()).map(List::copyOf);
+  }
+
+  public List<JobReport> jobs() {
+    return backgroundJobs.orElse(List.of());
+  }
+
+  /** Returns the state of a background job; empty if it was not started or was interrupted. */
+  public Optional<JobStatus> job(JobId id) {
+    return jobs().stream().filter(job -> job.id().equals(id)).map(JobReport::status).findFirst();
+  }
+
+  /** Sets the state of a background job, or removes the job. */
+  public NodeStatus withJob(JobId id, Optional<JobStatus> state) {
+    List<JobReport> jobs = new ArrayList<>(jobs());
+    jobs.removeIf(job -> job.id().equals(id));
+    state.ifPresent(present -> jobs.add(new JobReport(id, present)));
+    return toBuilder().backgroundJobs(jobs).build();
+  }
+
   public NodeStatus withHost(Fact<HostStatus> fact) {
     return toBuilder().host(fact).build();
   }
@@ -74,6 +101,7 @@ public record NodeStatus(
             Fact.unknown("not observed"),
             Fact.unknown("not observed"),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -96,6 +124,7 @@ public record NodeStatus(
     private Fact<SortedMap<HostPath, MountStatus>> mounts;
     private Optional<String> engineVersion;
     private Optional<List<String>> unhealthyContainers;
+    private Optional<List<JobReport>> backgroundJobs;
 
     private Builder(NodeStatus from) {
       node = from.node;
@@ -110,6 +139,7 @@ public record NodeStatus(
       mounts = from.mounts;
       engineVersion = from.engineVersion;
       unhealthyContainers = from.unhealthyContainers;
+      backgroundJobs = from.backgroundJobs;
     }
 
     public Builder host(Fact<HostStatus> value) {
@@ -167,6 +197,11 @@ public record NodeStatus(
       return this;
     }
 
+    public Builder backgroundJobs(List<JobReport> value) {
+      backgroundJobs = Optional.of(value);
+      return this;
+    }
+
     public NodeStatus build() {
       return new NodeStatus(
           node,
@@ -180,7 +215,8 @@ public record NodeStatus(
           bricks,
           mounts,
           engineVersion,
-          unhealthyContainers);
+          unhealthyContainers,
+          backgroundJobs);
     }
   }
 }

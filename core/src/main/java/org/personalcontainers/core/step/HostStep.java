@@ -6,6 +6,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -17,6 +20,42 @@ import org.personalcontainers.core.status.InternalIngressStatus;
 
 /** Steps that change a node's operating system. */
 public sealed interface HostStep extends NodeStep {
+  /** Starts a background job, unless it is running or has a result. */
+  record StartJob(NodeName node, JobId id, BackgroundJob job) implements HostStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.JOB, id));
+    }
+
+    @Override
+    public String action() {
+      return "start a job to " + job.description();
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.update(node, status -> status.withJob(id, Optional.of(new JobStatus.Running(0, 0))));
+    }
+  }
+
+  /** Stops a background job and removes its result. */
+  record RemoveJob(NodeName node, JobId id) implements HostStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.JOB, id));
+    }
+
+    @Override
+    public String action() {
+      return "remove job " + id.name() + " of operation " + id.operation();
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.update(node, status -> status.withJob(id, Optional.empty()));
+    }
+  }
+
   /** Replaces the managed entries in the hosts file. */
   record WriteHosts(NodeName node, SortedMap<NodeName, IpAddress> hosts) implements HostStep {
     public WriteHosts {

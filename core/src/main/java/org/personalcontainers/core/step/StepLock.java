@@ -40,6 +40,8 @@ public record StepLock(Kind kind, String subject) {
     /** The certificate bundle or the internal entry point of an ingress node. */
     INGRESS(Scope.NODE),
     MOUNT(Scope.NODE),
+    /** One background job. */
+    JOB(Scope.NODE),
     /** An entry in the ledger. */
     LEDGER(Scope.CLUSTER);
 

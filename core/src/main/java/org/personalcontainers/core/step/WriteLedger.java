@@ -1,5 +1,6 @@
 package org.personalcontainers.core.step;
 
+import java.util.Locale;
 import java.util.Set;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -20,6 +21,9 @@ public record WriteLedger(LedgerEntry entry) implements Step {
   @Override
   public Impact impact() {
     return switch (entry) {
+      case LedgerEntry.OperationStarted(var task) ->
+          task.needsApproval() ? Impact.DESTRUCTIVE : Impact.SAFE;
+      case LedgerEntry.OperationFinished finished -> Impact.SAFE;
       case LedgerEntry.SwarmMoved moved -> Impact.DESTRUCTIVE;
       case LedgerEntry.SwarmAbandoned abandoned -> Impact.DESTRUCTIVE;
       case LedgerEntry.PeerReplaced replaced -> Impact.DESTRUCTIVE;
@@ -56,6 +60,9 @@ public record WriteLedger(LedgerEntry entry) implements Step {
 
   private String describeEntry() {
     return switch (entry) {
+      case LedgerEntry.OperationStarted(var task) -> "a new operation: " + task.description();
+      case LedgerEntry.OperationFinished(var id, var state, var message) ->
+          "operation " + id + " as " + state.name().toLowerCase(Locale.ROOT);
       case LedgerEntry.SwarmPending(var node) -> "that the swarm will be created on " + node;
       case LedgerEntry.SwarmMoved(var from, var to) ->
           "that the swarm will be created on " + to + ", abandoning any swarm on " + from;

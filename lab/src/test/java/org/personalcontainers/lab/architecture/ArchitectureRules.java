@@ -179,8 +179,17 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
         .allowEmptyShould(true);
   }
 
+  /**
+   * The ledger and the node status contain operations and jobs, whose parameters use their types.
+   */
   private ArchRule noCycles() {
-    return slices().matching(root + ".(**)").should().beFreeOfCycles();
+    return slices()
+        .matching(root + ".(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(
+            resideInAnyPackage(tree("core.operation")),
+            resideInAnyPackage(tree("core.ledger"), tree("core.status")));
   }
 
   private ArchRule pure() {

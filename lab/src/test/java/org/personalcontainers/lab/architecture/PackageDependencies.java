@@ -65,6 +65,7 @@ record PackageDependencies(String root) {
                   "manager.history",
                   "manager.join",
                   "manager.node",
+                  "manager.operation",
                   "manager.planner",
                   "manager.preview",
                   "manager.reconciler",
@@ -202,6 +203,9 @@ record PackageDependencies(String root) {
                   "manager.registry",
                   "manager.stack",
                   "manager.store")),
+          Map.entry(
+              "manager.operation",
+              Set.of("manager.cluster", "manager.preview", "manager.reconciler")),
           Map.entry("manager.usage", Set.of()),
           Map.entry(
               "manager.registry",

@@ -69,7 +69,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
     return switch (kind) {
       case APPROVAL -> FindingCode.APPROVAL_REQUIRED;
       case MANUAL_ACTION -> FindingCode.MANUAL_ACTION_REQUIRED;
-      case NODE, DEPENDENCY, SAFETY, RETRY -> FindingCode.RECONCILIATION_BLOCKED;
+      case NODE, DEPENDENCY, SAFETY, RETRY, OPERATION -> FindingCode.RECONCILIATION_BLOCKED;
       case UNMANAGED -> FindingCode.CONFIGURATION_NOTICE;
     };
   }
@@ -133,6 +133,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
     }
     return switch (wait.kind()) {
       case APPROVAL, RETRY -> false;
+      case OPERATION -> true;
       case UNMANAGED -> findings.has(resource(wait), FindingCode.VOLUME_NOT_REPLICATED);
       case MANUAL_ACTION ->
           isNodeExplained(wait, findings)

@@ -19,6 +19,7 @@ public final class Planner {
   private final List<ResourcePlanner> planners =
       List.of(
           new HostPlanner(),
+          new JobCleanupPlanner(),
           new DockerGidPlanner(),
           new SwarmMembershipPlanner(),
           new SwarmNodePlanner(),

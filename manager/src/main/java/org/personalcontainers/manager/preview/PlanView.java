@@ -68,6 +68,7 @@ public final class PlanView {
     return switch (reason) {
       case Reason.Unreachable _, Reason.Unknown _ -> PlanResponse.Kind.NODE;
       case Reason.Prerequisite _, Reason.Queued _, Reason.Busy _ -> PlanResponse.Kind.DEPENDENCY;
+      case Reason.InProgress _ -> PlanResponse.Kind.OPERATION;
       case Reason.Unsafe _ -> PlanResponse.Kind.SAFETY;
       case Reason.NeedsApproval _ -> PlanResponse.Kind.APPROVAL;
       case Reason.NeedsOperator _ -> PlanResponse.Kind.MANUAL_ACTION;

@@ -97,6 +97,9 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
     if (hasWait(waiting, PlanResponse.Kind.MANUAL_ACTION)) {
       return ClusterStatus.State.MANUAL_ACTION_REQUIRED;
     }
+    if (hasWait(waiting, PlanResponse.Kind.OPERATION)) {
+      return ClusterStatus.State.RECONCILING;
+    }
     // A step that waits for an earlier step is blocked either briefly or by one of the reasons
     // above.
     return hasWait(waiting, PlanResponse.Kind.DEPENDENCY)

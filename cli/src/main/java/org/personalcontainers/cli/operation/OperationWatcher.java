@@ -1,0 +1,114 @@
+package org.personalcontainers.cli.operation;
+
+import java.time.Duration;
+import java.util.List;
+import org.personalcontainers.cli.change.InterruptNotice;
+import org.personalcontainers.cli.change.LongPoller;
+import org.personalcontainers.cli.change.ProgressDisplay;
+import org.personalcontainers.cli.client.ApiClient;
+import org.personalcontainers.cli.cluster.ApprovalPrompt;
+import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationId;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Shows the progress of an operation until it ends, and prompts for its approvals or grants them
+ * with {@code --yes}. If the user interrupts it, the operation continues.
+ */
+public record OperationWatcher(ApiClient client, ParseResult args, CliConsole console) {
+  private static final Duration LONG_POLL = Duration.ofSeconds(5);
+
+  /**
+   * Follows the operation and prints its result. Returns 0 if it succeeded, 1 if it failed or was
+   * canceled, 4 if an approval was not given, and 5 if it needs a manual action.
+   */
+  public ExitCode watch(OperationId id) {
+    OperationList.Item last = follow(id);
+    TextTable result = new TextTable(List.of(List.of(OperationText.result(last))));
+    new ResponseOutput<>(JsonCodec.of(OperationList.Item.class), last, List.of(result))
+        .print(console.out(), OutputFormat.of(args));
+    return exitCode(last);
+  }
+
+  /** Returns the operation when it has ended or cannot continue without the user. */
+  public OperationList.Item follow(OperationId id) {
+    ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.of(args));
+    String resumeHint =
+        "The operation continues in the background. To resume watching, run: "
+            + client.withContext("pcctl operation show " + id + " --watch");
+    LongPoller<OperationList.Item> poller =
+        new LongPoller<>(
+            client,
+            ApiEndpoints.GET_OPERATION.with(ApiParameters.OPERATION, id),
+            progress,
+            resumeHint);
+    try (var _ = new InterruptNotice(progress, resumeHint)) {
+      String hash = "";
+      while (true) {
+        OperationList.Item item = poller.next(hash, LONG_POLL);
+        boolean unchanged = item.hash().equals(hash);
+        hash = item.hash();
+        if (item.state() != Operation.State.RUNNING) {
+          progress.show(List.of());
+          return item;
+        }
+        progress.show(OperationText.progress(item));
+        if (!approve(item, progress)
+            || (unchanged && waitsFor(item, PlanResponse.Kind.MANUAL_ACTION))) {
+          return item;
+        }
+      }
+    }
+  }
+
+  /** Returns false if an approval is needed and was not given. */
+  private boolean approve(OperationList.Item item, ProgressDisplay progress) {
+    List<ApprovalId> needed =
+        item.waiting().stream().flatMap(wait -> wait.approval().stream()).toList();
+    if (needed.isEmpty()) {
+      return true;
+    }
+    if (!console.isTerminal() && !CliOptions.isSet(args, CliOptions.YES)) {
+      return false;
+    }
+    ApprovalPrompt prompt = new ApprovalPrompt(client, args, console);
+    for (ApprovalList.Approval approval : prompt.list()) {
+      if (needed.contains(approval.id()) && approval.state() == ApprovalList.State.PENDING) {
+        progress.show(List.of());
+        if (!prompt.confirm(approval)) {
+          return false;
+        }
+        prompt.approve(approval);
+      }
+    }
+    return true;
+  }
+
+  public static ExitCode exitCode(OperationList.Item item) {
+    return switch (item.state()) {
+      case SUCCEEDED -> ExitCode.SUCCESS;
+      case FAILED, CANCELED -> ExitCode.FAILURE;
+      case RUNNING ->
+          waitsFor(item, PlanResponse.Kind.APPROVAL)
+              ? ExitCode.APPROVAL_REQUIRED
+              : ExitCode.PARTLY_DONE;
+    };
+  }
+
+  private static boolean waitsFor(OperationList.Item item, PlanResponse.Kind kind) {
+    return item.waiting().stream().anyMatch(wait -> wait.kind() == kind);
+  }
+}

@@ -1,0 +1,42 @@
+package org.personalcontainers.core.api;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.operation.OperationProgress;
+import org.personalcontainers.core.spec.VolumeName;
+
+/** The running operations and the most recent finished ones, oldest first. */
+public record OperationList(List<Item> operations) {
+  public OperationList {
+    operations = List.copyOf(operations);
+  }
+
+  /**
+   * One operation.
+   *
+   * @param requestedBy the user, or {@code cluster.yml} if the operation follows from the spec
+   * @param message the result, or why it failed
+   * @param waiting what a running operation is waiting for, including its approvals
+   * @param hash changes whenever another field changes
+   */
+  public record Item(
+      OperationId id,
+      String description,
+      Optional<VolumeName> volume,
+      Operation.State state,
+      String requestedBy,
+      Optional<Instant> startedAt,
+      Optional<Instant> finishedAt,
+      Optional<OperationProgress> progress,
+      Optional<String> message,
+      boolean cancelable,
+      List<PlanResponse.Wait> waiting,
+      String hash) {
+    public Item {
+      waiting = List.copyOf(waiting);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package org.personalcontainers.core.operation;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Long-running work that the planner carries out over many passes.
+ *
+ * @param requestedBy the user, or {@link #SPEC} if a planner started it
+ * @param message the result, or why it failed
+ * @param revision the spec revision at the last change of the state
+ * @param retried whether the user has allowed the planner to start the task again
+ * @param startedAt set by the leader when it commits the operation; planners must not use it
+ */
+public record Operation(
+    OperationId id,
+    OperationTask task,
+    State state,
+    String requestedBy,
+    Optional<String> message,
+    long revision,
+    boolean retried,
+    Optional<Instant> startedAt,
+    Optional<Instant> finishedAt) {
+  /** The requester of operations that follow from the spec. */
+  public static final String SPEC = "cluster.yml";
+
+  /** Every state except {@code RUNNING} is final. */
+  public enum State {
+    RUNNING,
+    SUCCEEDED,
+    FAILED,
+    CANCELED
+  }
+
+  public boolean isRunning() {
+    return state == State.RUNNING;
+  }
+
+  /**
+   * Returns the subject for the plan. Waiting items and approvals with this subject are shown as
+   * part of the operation.
+   */
+  public String subject() {
+    return task.volume().map(volume -> "volume " + volume).orElse("operation " + id);
+  }
+
+  public JobId job(String name) {
+    return new JobId(id, name);
+  }
+
+  public Operation finished(State result, Optional<String> newMessage, long atRevision) {
+    return new Operation(
+        id, task, result, requestedBy, newMessage, atRevision, retried, startedAt, finishedAt);
+  }
+
+  public Operation withRetry() {
+    return new Operation(
+        id, task, state, requestedBy, message, revision, true, startedAt, finishedAt);
+  }
+
+  /** Sets the times that are missing. */
+  Operation stamped(Instant now) {
+    return new Operation(
+        id,
+        task,
+        state,
+        requestedBy,
+        message,
+        revision,
+        retried,
+        startedAt.or(() -> Optional.of(now)),
+        isRunning() ? finishedAt : finishedAt.or(() -> Optional.of(now)));
+  }
+}

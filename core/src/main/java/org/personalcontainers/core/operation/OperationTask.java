@@ -1,0 +1,48 @@
+package org.personalcontainers.core.operation;
+
+import java.util.Optional;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.spec.VolumeName;
+
+/** What an operation does: its type, targets and parameters. It is stored in the ledger. */
+public sealed interface OperationTask {
+  /** Returns an imperative phrase, such as "delete volume media". */
+  String description();
+
+  /** Returns the volume that it works on. At most one operation runs per volume. */
+  Optional<VolumeName> volume();
+
+  /** Returns whether the user can cancel it. Canceling stops its jobs and undoes nothing. */
+  boolean cancelable();
+
+  /** Returns whether it can still be canceled, for a task that can only be canceled early. */
+  default boolean cancelable(Ledger ledger) {
+    return cancelable();
+  }
+
+  /**
+   * Returns whether a planner needs an approval to start it. Prefer this to an approval for a later
+   * step, which the user may have to wait hours for.
+   */
+  default boolean needsApproval() {
+    return false;
+  }
+
+  /** Deletes a volume that is no longer in the spec, with all its data. */
+  record DeleteVolume(VolumeName name) implements OperationTask {
+    @Override
+    public String description() {
+      return "delete volume " + name;
+    }
+
+    @Override
+    public Optional<VolumeName> volume() {
+      return Optional.of(name);
+    }
+
+    @Override
+    public boolean cancelable() {
+      return true;
+    }
+  }
+}

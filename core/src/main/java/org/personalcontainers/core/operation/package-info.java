@@ -1,0 +1,2 @@
+/** Long-running operations, and the background jobs that agents run for them. */
+package org.personalcontainers.core.operation;

@@ -1,0 +1,113 @@
+package org.personalcontainers.core.plan;
+
+import java.util.Optional;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.step.WriteLedger;
+
+/** Plans the steps of one running operation. */
+public record OperationSteps(Operation operation, PlanningInput input, PlanBuilder builder) {
+  /**
+   * Starts an operation that follows from the spec. After a failed or canceled attempt, reports the
+   * remedy instead, until the spec changes or the user retries.
+   */
+  public static void start(
+      PlanningInput input, PlanBuilder builder, String subject, OperationTask task) {
+    Operations operations = input.ledger().operations();
+    Optional<Reason> blocker =
+        operations
+            .conflictWith(task)
+            .<Reason>map(other -> new Reason.Prerequisite("operation " + other.id() + " to finish"))
+            .or(() -> awaitingRetry(input, task).map(OperationSteps::remedy));
+    blocker.ifPresentOrElse(
+        reason -> builder.addWaiting(subject, reason),
+        () -> builder.add(subject, new WriteLedger(new LedgerEntry.OperationStarted(task))));
+  }
+
+  /** Returns the failed or canceled operation that prevents a planner from starting the task. */
+  public static Optional<Operation> awaitingRetry(PlanningInput input, OperationTask task) {
+    return input
+        .ledger()
+        .operations()
+        .latestLike(task)
+        .filter(last -> !last.isRunning() && last.state() != Operation.State.SUCCEEDED)
+        .filter(last -> !last.retried() && last.revision() == input.ledger().revision());
+  }
+
+  private static Reason remedy(Operation last) {
+    return new Reason.NeedsOperator(
+        "operation %s (%s) %s"
+            .formatted(
+                last.id(),
+                last.task().description(),
+                last.state() == Operation.State.CANCELED
+                    ? "was canceled"
+                    : "failed" + last.message().map(": "::concat).orElse("")),
+        "to start it again, run: pcctl operation retry " + last.id());
+  }
+
+  public void add(Step step) {
+    builder.add(operation.subject(), step);
+  }
+
+  public void waitFor(Reason reason) {
+    builder.addWaiting(operation.subject(), reason);
+  }
+
+  /** Reports the current phase. The total is 0 if it is unknown. */
+  public void progress(String phase, long done, long total) {
+    waitFor(new Reason.InProgress(operation.id(), phase, done, total));
+  }
+
+  public void succeed(String message) {
+    finish(Operation.State.SUCCEEDED, message);
+  }
+
+  public void fail(String message) {
+    finish(Operation.State.FAILED, message);
+  }
+
+  private void finish(Operation.State state, String message) {
+    add(
+        new WriteLedger(
+            new LedgerEntry.OperationFinished(operation.id(), state, Optional.of(message))));
+  }
+
+  /**
+   * Starts a job if the node does not have it, and returns its state. A job that is starting, or
+   * whose node is unreachable, counts as running.
+   */
+  public JobStatus job(NodeName node, String name, BackgroundJob job) {
+    JobId id = operation.job(name);
+    Optional<JobStatus> status = input.status(node).flatMap(known -> known.job(id));
+    if (status.isEmpty()) {
+      add(new HostStep.StartJob(node, id, job));
+    }
+    return status.orElse(new JobStatus.Running(0, 0));
+  }
+
+  /**
+   * Runs a job as one phase, and returns its result when it has succeeded. Until then, reports its
+   * progress. If the job fails, the operation fails.
+   */
+  public Optional<String> awaitJob(String phase, NodeName node, String name, BackgroundJob job) {
+    switch (job(node, name, job)) {
+      case JobStatus.Succeeded(String result) -> {
+        return Optional.of(result);
+      }
+      case JobStatus.Running(long done, long total) -> progress(phase, done, total);
+      case JobStatus.Failed(String message) ->
+          fail("cannot " + job.description() + " on " + node + ": " + message);
+    }
+    return Optional.empty();
+  }
+}

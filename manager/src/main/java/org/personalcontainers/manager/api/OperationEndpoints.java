@@ -1,0 +1,40 @@
+package org.personalcontainers.manager.api;
+
+import java.time.Duration;
+import java.util.List;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.operation.OperationService;
+
+/** Endpoints for long-running operations. */
+record OperationEndpoints(ApiContext context) {
+  List<ApiRoute> all() {
+    OperationService operations = new OperationService(context);
+    return List.of(
+        ApiRoute.of(ApiEndpoints.LIST_OPERATIONS, _ -> operations.list()),
+        ApiRoute.of(ApiEndpoints.GET_OPERATION, this::get),
+        ApiRoute.of(
+            ApiEndpoints.CANCEL_OPERATION,
+            request -> operations.cancel(request, request.path(ApiParameters.OPERATION))),
+        ApiRoute.of(
+            ApiEndpoints.RETRY_OPERATION,
+            request -> operations.retry(request, request.path(ApiParameters.OPERATION))));
+  }
+
+  private OperationList.Item get(ApiRequest request) throws InterruptedException {
+    String knownHash = request.query(ApiParameters.HASH).orElse("");
+    long end = System.nanoTime() + StatusEndpoints.waitTimeout(request).toNanos();
+    while (true) {
+      long changes = context.cluster().changes();
+      OperationList.Item item =
+          new OperationService(context).get(request.path(ApiParameters.OPERATION));
+      long left = end - System.nanoTime();
+      if (!item.hash().equals(knownHash) || left <= 0) {
+        return item;
+      }
+      context.cluster().awaitChange(changes, Duration.ofNanos(left));
+    }
+  }
+}

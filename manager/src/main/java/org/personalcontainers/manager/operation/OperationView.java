@@ -1,0 +1,56 @@
+package org.personalcontainers.manager.operation;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationProgress;
+import org.personalcontainers.core.plan.DeferredChange;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.manager.preview.PlanView;
+
+/** Builds the API representation of operations. The plan supplies their progress. */
+public record OperationView(Ledger ledger, Plan plan) {
+  public List<OperationList.Item> all() {
+    return ledger.operations().all().stream().map(this::of).toList();
+  }
+
+  public OperationList.Item of(Operation operation) {
+    Set<String> subjects = new HashSet<>(Set.of(operation.subject()));
+    Optional<OperationProgress> progress = Optional.empty();
+    List<DeferredChange> items = operation.isRunning() ? plan.waiting() : List.of();
+    for (DeferredChange item : items.reversed()) {
+      if (item.reason() instanceof Reason.InProgress(var id, String phase, long done, long total)
+          && id.equals(operation.id())) {
+        subjects.add(item.subject());
+        progress = Optional.of(new OperationProgress(phase, done, total));
+      }
+    }
+    List<PlanResponse.Wait> waiting =
+        PlanView.waits(new Plan(List.of(), items)).stream()
+            .filter(wait -> subjects.contains(wait.subject()))
+            .filter(wait -> wait.kind() != PlanResponse.Kind.OPERATION)
+            .filter(wait -> wait.kind() != PlanResponse.Kind.UNMANAGED)
+            .toList();
+    boolean cancelable = operation.isRunning() && operation.task().cancelable(ledger);
+    return new OperationList.Item(
+        operation.id(),
+        operation.task().description(),
+        operation.task().volume(),
+        operation.state(),
+        operation.requestedBy(),
+        operation.startedAt(),
+        operation.finishedAt(),
+        progress,
+        operation.message(),
+        cancelable,
+        waiting,
+        Integer.toHexString(
+            List.of(operation, progress, waiting, cancelable).toString().hashCode()));
+  }
+}
