@@ -1,7 +1,12 @@
 package org.personalcontainers.core.operation;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 
 /** What an operation does: its type, targets and parameters. It is stored in the ledger. */
@@ -43,6 +48,43 @@ public sealed interface OperationTask {
     @Override
     public boolean cancelable() {
       return true;
+    }
+  }
+
+  /**
+   * Makes the swarm and the volumes work without the lost nodes. The running operation is the
+   * operator's approval of the forced steps.
+   *
+   * @param survivors the remaining nodes, starting with the one that has the recovered Raft store
+   * @param lostNodes empty if only the Raft store was rebuilt
+   */
+  record RecoverCluster(List<NodeName> survivors, SortedSet<NodeName> lostNodes)
+      implements OperationTask {
+    public RecoverCluster {
+      survivors = List.copyOf(survivors);
+      lostNodes = SortedCopies.copy(lostNodes);
+      if (survivors.isEmpty()) {
+        throw new IllegalArgumentException("a recovery requires a surviving node");
+      }
+    }
+
+    @Override
+    public String description() {
+      return lostNodes.isEmpty()
+          ? "recover the cluster"
+          : lostNodes.stream()
+              .map(NodeName::value)
+              .collect(Collectors.joining(", ", "recover the cluster without ", ""));
+    }
+
+    @Override
+    public Optional<VolumeName> volume() {
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean cancelable() {
+      return false;
     }
   }
 }
