@@ -23,7 +23,8 @@ final class HostStepExecutor {
 
   private StepResult execute(HostStep step, HostStatus status) {
     return switch (step) {
-      case HostStep.StartJob _, HostStep.RemoveJob _ -> StepResults.retry("jobs are not available");
+      case HostStep.StartJob start -> StepResults.from(host.startJob(start.id(), start.job()));
+      case HostStep.RemoveJob remove -> StepResults.from(host.removeJob(remove.id()));
       case HostStep.WriteHosts write when status.hosts().equals(write.hosts()) ->
           StepResults.done();
       case HostStep.WriteHosts write -> StepResults.from(host.writeHosts(write.hosts()));

@@ -12,6 +12,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.CommandRunner;
@@ -47,6 +50,7 @@ public final class LinuxHost implements HostSystem {
   private final DockerGidConfigurer group;
   private final BrickDirectories bricks;
   private final MountController mounts;
+  private final SystemdJobs jobs;
   private final TraefikConfigWriter ingress;
   private final InternalIngressForwarder internalIngress;
   private final CachedFact<Optional<SortedSet<IpAddress>>> firewallFact;
@@ -70,6 +74,7 @@ public final class LinuxHost implements HostSystem {
     this.group = new DockerGidConfigurer(files, runner);
     this.bricks = new BrickDirectories(files, runner);
     this.mounts = new MountController(files, runner);
+    this.jobs = new SystemdJobs(files, runner);
     this.ingress = new TraefikConfigWriter(files, new DockerBridge(runner), responder);
     this.internalIngress = new InternalIngressForwarder(files, runner);
     this.firewallFact = new CachedFact<>(cacheTtl, System::nanoTime, () -> toFact(firewall::read));
@@ -174,6 +179,21 @@ public final class LinuxHost implements HostSystem {
   @Override
   public Fact<SortedMap<VolumeName, BrickRootContent>> bricks() {
     return toFact(bricks::observe);
+  }
+
+  @Override
+  public List<JobReport> jobs() {
+    return toFact(jobs::observe).ifKnown().orElse(List.of());
+  }
+
+  @Override
+  public DaemonResult startJob(JobId id, BackgroundJob job) {
+    return apply(() -> jobs.start(id, job));
+  }
+
+  @Override
+  public DaemonResult removeJob(JobId id) {
+    return apply(() -> jobs.remove(id));
   }
 
   /** Returns the parent directories of each volume's bricks, or none if they cannot be read. */

@@ -23,7 +23,7 @@ public final class HostConfigFingerprint implements Supplier<Object> {
   private static final List<String> FILES =
       List.of("etc/hosts", "etc/systemd/system", "var/lib/glusterd/glusterd.info");
   private static final List<String> DIRECTORIES =
-      List.of("var/lib/glusterd/peers", "run/gluster/vols");
+      List.of("var/lib/glusterd/peers", "run/gluster/vols", "run/personal-containers/jobs");
   private static final String VOLUMES = "var/lib/glusterd/vols";
 
   /** Enough for a small cluster. More entries would make the fingerprint expensive. */

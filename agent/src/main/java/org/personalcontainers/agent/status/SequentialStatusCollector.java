@@ -39,6 +39,6 @@ public final class SequentialStatusCollector {
         host.mounts(),
         docker.version(),
         Optional.empty(),
-        Optional.empty());
+        Optional.of(host.jobs()));
   }
 }

@@ -1,10 +1,12 @@
 package org.personalcontainers.agent.status;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
@@ -46,6 +48,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
   private final FactProbe<SortedMap<VolumeName, GlusterVolume>> volumes;
   private final FactProbe<SortedMap<VolumeName, BrickRootContent>> bricks;
   private final FactProbe<SortedMap<HostPath, MountStatus>> mounts;
+  private final FactProbe<List<JobReport>> jobs;
 
   public StatusCollector(
       NodeName node,
@@ -64,6 +67,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
     this.volumes = new FactProbe<>("Gluster", TIMEOUT, executor, gluster::volumes);
     this.bricks = new FactProbe<>("the brick disk", TIMEOUT, executor, system::bricks);
     this.mounts = new FactProbe<>("a mount", TIMEOUT, executor, system::mounts);
+    this.jobs = new FactProbe<>("the jobs", TIMEOUT, executor, () -> Fact.known(system.jobs()));
   }
 
   @Override
@@ -77,6 +81,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
     Supplier<Fact<SortedMap<VolumeName, GlusterVolume>>> volumesResult = volumes.start();
     Supplier<Fact<SortedMap<VolumeName, BrickRootContent>>> bricksResult = bricks.start();
     Supplier<Fact<SortedMap<HostPath, MountStatus>>> mountsResult = mounts.start();
+    Supplier<Fact<List<JobReport>>> jobsResult = jobs.start();
     return new NodeStatus(
         node,
         hostResult.get(),
@@ -90,6 +95,6 @@ public final class StatusCollector implements Supplier<NodeStatus> {
         mountsResult.get(),
         docker.version(),
         Optional.empty(),
-        Optional.empty());
+        jobsResult.get().ifKnown());
   }
 }

@@ -6,6 +6,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -37,6 +40,15 @@ public interface HostSystem {
    * after the system disk was replaced.
    */
   Fact<SortedMap<VolumeName, BrickRootContent>> bricks();
+
+  /** Returns the background jobs that are running or have a result. */
+  List<JobReport> jobs();
+
+  /** Starts a background job, unless it is running or has a result. */
+  DaemonResult startJob(JobId id, BackgroundJob job);
+
+  /** Stops a background job and removes its result. */
+  DaemonResult removeJob(JobId id);
 
   DaemonResult writeHosts(SortedMap<NodeName, IpAddress> hosts);
 

@@ -27,6 +27,7 @@ record PackageDependencies(String root) {
           Map.entry("transport.http", Set.of("transport.acceptor", "transport.identity")),
           Map.entry("transport.enrollment", Set.of("transport.identity")),
           Map.entry("transport.join", Set.of("transport.identity")),
+          Map.entry("agent.background", Set.of("agent.docker", "agent.host")),
           Map.entry("agent.docker", Set.of()),
           Map.entry("agent.host", Set.of("agent.docker")),
           Map.entry("agent.ingress", Set.of("agent.docker", "agent.jobs")),

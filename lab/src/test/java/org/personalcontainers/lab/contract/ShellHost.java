@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.ProcessCommandRunner;
@@ -60,6 +63,21 @@ final class ShellHost implements HostSystem {
             .map(entry -> entry.getValue().value() + " " + entry.getKey() + " # contract\\n")
             .collect(Collectors.joining());
     return run("printf '" + lines + "' >> /etc/hosts; sync /etc/hosts");
+  }
+
+  @Override
+  public List<JobReport> jobs() {
+    return List.of();
+  }
+
+  @Override
+  public DaemonResult startJob(JobId id, BackgroundJob job) {
+    throw unsupported();
+  }
+
+  @Override
+  public DaemonResult removeJob(JobId id) {
+    throw unsupported();
   }
 
   @Override

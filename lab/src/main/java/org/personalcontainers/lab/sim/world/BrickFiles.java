@@ -80,6 +80,18 @@ record BrickFiles(SortedMap<VolumeName, Root> roots) {
     return with(volume, new Root(root.path(), root.markers(), updated));
   }
 
+  /** Removes a directory and its marker, if the marker is that of the location. */
+  BrickFiles without(VolumeName volume, BrickLocation location) {
+    Root root = root(volume, location);
+    TreeMap<Integer, BrickId> markers = new TreeMap<>(root.markers());
+    TreeMap<Integer, Directory> bricks = new TreeMap<>(root.bricks());
+    if (!markers.remove(location.number(), location.id())) {
+      return this;
+    }
+    bricks.remove(location.number());
+    return with(volume, new Root(root.path(), markers, bricks));
+  }
+
   /** Returns the same directories and markers with empty contents. */
   BrickFiles emptied() {
     TreeMap<VolumeName, Root> emptiedRoots = new TreeMap<>();

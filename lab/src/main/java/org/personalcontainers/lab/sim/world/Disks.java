@@ -1,10 +1,12 @@
 package org.personalcontainers.lab.sim.world;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -36,6 +38,7 @@ final class Disks {
   SortedMap<HostPath, SimMountUnit> units =
       SortedCopies.copy(new TreeMap<HostPath, SimMountUnit>());
   GlusterFiles gluster = GlusterFiles.NONE;
+  List<JobReport> jobResults = List.of();
 
   /** The contents of the brick disk. */
   BrickFiles bricks = BrickFiles.NONE;
@@ -61,6 +64,7 @@ final class Disks {
     copy.ranges = ranges;
     copy.units = units;
     copy.gluster = gluster;
+    copy.jobResults = jobResults;
     copy.bricks = bricks;
     return copy;
   }

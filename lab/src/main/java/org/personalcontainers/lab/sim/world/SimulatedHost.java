@@ -9,6 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.HostPath;
@@ -35,6 +38,7 @@ final class SimulatedHost implements HostSystem {
   private final Machine machine;
   private final MachineStatus healthy;
   private final SimMounts mounts;
+  private final SimJobs jobs;
   private final CachedView<HostStatus> host;
   private final CachedView<SortedMap<HostPath, MountStatus>> mounted;
   private final CachedView<SortedMap<VolumeName, BrickRootContent>> bricks;
@@ -43,6 +47,7 @@ final class SimulatedHost implements HostSystem {
   SimulatedHost(World world, Machine machine, SimMounts mounts) {
     this.machine = machine;
     this.mounts = mounts;
+    this.jobs = new SimJobs(world, machine);
     this.healthy = healthy(machine.address());
     this.host = new CachedView<>(world, this::readHost);
     this.mounted = new CachedView<>(world, mounts::status);
@@ -131,6 +136,21 @@ final class SimulatedHost implements HostSystem {
   }
 
   @Override
+  public List<JobReport> jobs() {
+    return jobs.reports();
+  }
+
+  @Override
+  public DaemonResult startJob(JobId id, BackgroundJob job) {
+    return write("start of job " + id, () -> jobs.start(id, job));
+  }
+
+  @Override
+  public DaemonResult removeJob(JobId id) {
+    return write("removal of job " + id, () -> jobs.remove(id));
+  }
+
+  @Override
   public DaemonResult writeHosts(SortedMap<NodeName, IpAddress> hosts) {
     return write("hosts file", () -> machine.disks().hosts = SortedCopies.copy(hosts));
   }
@@ -153,6 +173,7 @@ final class SimulatedHost implements HostSystem {
   }
 
   void powerOff() {
+    jobs.powerOff();
     macvlanRoutes = new TreeSet<>();
   }
 

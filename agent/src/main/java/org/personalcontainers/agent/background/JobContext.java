@@ -1,0 +1,26 @@
+package org.personalcontainers.agent.background;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.personalcontainers.core.process.CommandRunner;
+
+/** What the program of a background job can use. */
+public interface JobContext {
+  /** Reports progress in any unit. Cheap enough to call for every file. */
+  void progress(long done, long total);
+
+  CommandRunner runner();
+
+  /** Runs a command without a practical time limit, and returns its output. Throws if it fails. */
+  default String run(String... argv) throws IOException {
+    return switch (runner().run(Duration.ofDays(30), List.of(argv))) {
+      case CommandRunner.Exited exited when exited.exitCode() == 0 -> exited.stdout();
+      case CommandRunner.Exited exited ->
+          throw new IOException(
+              "%s failed with exit code %d: %s"
+                  .formatted(argv[0], exited.exitCode(), exited.stderr().strip()));
+      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
+    };
+  }
+}

@@ -1,0 +1,17 @@
+package org.personalcontainers.agent.background;
+
+import java.io.IOException;
+import org.personalcontainers.core.operation.BackgroundJob;
+
+/** Selects the program of each background job. */
+final class JobPrograms {
+  private JobPrograms() {}
+
+  /** Runs the job and returns its result. The message of an exception is shown to the user. */
+  static String run(BackgroundJob job, JobContext context)
+      throws IOException, InterruptedException {
+    return switch (job) {
+      case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
+    };
+  }
+}

@@ -1,0 +1,72 @@
+package org.personalcontainers.lab.sim.world;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.operation.JobStatus;
+
+/** The background jobs of a machine. A job takes a few seconds, and has its effect at the end. */
+final class SimJobs {
+  private static final long DURATION_MILLIS = 3_000;
+
+  private final World world;
+  private final Machine machine;
+  private final Map<JobId, Object> running = new LinkedHashMap<>();
+
+  SimJobs(World world, Machine machine) {
+    this.world = world;
+    this.machine = machine;
+  }
+
+  private JobStatus run(BackgroundJob job) {
+    return switch (job) {
+      case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
+    };
+  }
+
+  List<JobReport> reports() {
+    return Stream.concat(
+            machine.disks().jobResults.stream(),
+            running.keySet().stream().map(id -> new JobReport(id, new JobStatus.Running(0, 0))))
+        .toList();
+  }
+
+  void start(JobId id, BackgroundJob job) {
+    if (reports().stream().anyMatch(report -> report.id().equals(id))) {
+      return;
+    }
+    Object process = new Object();
+    running.put(id, process);
+    machine.later(
+        DURATION_MILLIS,
+        () -> {
+          if (running.remove(id, process)) {
+            JobReport result = new JobReport(id, run(job));
+            machine.disks().jobResults =
+                Stream.concat(machine.disks().jobResults.stream(), Stream.of(result)).toList();
+            world.changed();
+          }
+        });
+  }
+
+  void remove(JobId id) {
+    running.remove(id);
+    machine.disks().jobResults =
+        machine.disks().jobResults.stream().filter(report -> !report.id().equals(id)).toList();
+  }
+
+  void powerOff() {
+    running.clear();
+  }
+
+  private JobStatus deleteBrick(BackgroundJob.DeleteBrick job) {
+    if (machine.brickDisk().isAttached()) {
+      machine.writeBricks(machine.bricks().without(job.volume(), job.location()));
+    }
+    return new JobStatus.Succeeded("");
+  }
+}
