@@ -115,7 +115,8 @@ storage:
   # Type: gluster or local. Default: gluster with three or more nodes, otherwise local.
   driver: gluster
 
-  # Volumes, by name. docker always exists; list it only to change its settings.
+  # Volumes, by name. docker exists unless another volume is mounted at /opt/docker; list it only to
+  # change its settings.
   # Type: mapping; names use lower-case letters, digits, - and _ ("all" is reserved). Default: only docker.
   volumes:
     docker:

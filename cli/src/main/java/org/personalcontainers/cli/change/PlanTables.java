@@ -51,7 +51,7 @@ public final class PlanTables {
   private static String impactNote(Impact impact) {
     return switch (impact) {
       case SAFE -> "";
-      case DISRUPTIVE -> "  (disruptive)";
+      case DISRUPTIVE, DEFERRABLE -> "  (disruptive)";
       case DESTRUCTIVE -> "  (CAN DESTROY DATA)";
     };
   }
@@ -72,7 +72,7 @@ public final class PlanTables {
       case OPERATION -> "operation";
       case DEPENDENCY -> "step";
       case SAFETY -> "safety";
-      case APPROVAL -> "approval";
+      case APPROVAL, OPTIONAL_APPROVAL -> "approval";
       case MANUAL_ACTION -> "operator";
       case RETRY -> "retry";
       case UNMANAGED -> "nothing";

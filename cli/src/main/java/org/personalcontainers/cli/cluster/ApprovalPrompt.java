@@ -7,6 +7,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.step.Impact;
 import picocli.CommandLine.ParseResult;
 
 /** Lists, confirms and grants approvals for destructive steps. */
@@ -19,7 +20,8 @@ public record ApprovalPrompt(ApiClient client, ParseResult args, CliConsole cons
 
   /** Asks the user for confirmation. Throws if there is no terminal. */
   public boolean confirm(ApprovalList.Approval approval) {
-    console.warn("this step can destroy data: " + approval.text());
+    String risk = approval.impact() == Impact.DEFERRABLE ? "interrupt services" : "destroy data";
+    console.warn("this step can " + risk + ": " + approval.text());
     return ConfirmationPrompt.confirm(
             "Approve this step in cluster " + client.cluster() + "?", args, console)
         == ConfirmationPrompt.Choice.YES;

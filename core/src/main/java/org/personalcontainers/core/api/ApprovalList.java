@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.Impact;
 
 /** The steps that need an operator's approval. */
 public record ApprovalList(List<Approval> approvals) {
@@ -12,8 +13,7 @@ public record ApprovalList(List<Approval> approvals) {
   }
 
   /**
-   * An approval for one destructive step. It is valid only for that step's target and for the
-   * current revision.
+   * An approval for one step. It is valid only for that step's target and for the current revision.
    *
    * @param node the node that executes the step; empty if the manager applies it to its store
    * @param affectedNodes the nodes whose data or identity the step concerns
@@ -23,6 +23,7 @@ public record ApprovalList(List<Approval> approvals) {
       Optional<NodeName> node,
       List<NodeName> affectedNodes,
       String text,
+      Impact impact,
       State state) {
     public Approval {
       affectedNodes = List.copyOf(affectedNodes);

@@ -55,6 +55,8 @@ public record PlanResponse(
     SAFETY,
     /** An operator's approval. */
     APPROVAL,
+    /** An operator's approval of a change that nothing else depends on. */
+    OPTIONAL_APPROVAL,
     /** A manual action by an operator. */
     MANUAL_ACTION,
     /** An automatic retry. Nothing else depends on it. */

@@ -2,7 +2,6 @@ package org.personalcontainers.core.check;
 
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.plan.ApprovalIds;
-import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 
 /** Checks that every destructive step has an approval for exactly this step and revision. */
@@ -16,7 +15,7 @@ final class ApprovalRules {
   }
 
   void check(Step step) {
-    if (step.impact() != Impact.DESTRUCTIVE) {
+    if (!step.impact().needsApproval()) {
       return;
     }
     ApprovalId required = ApprovalIds.idFor(step, context.ledger().revision());

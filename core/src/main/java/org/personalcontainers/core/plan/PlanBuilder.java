@@ -120,7 +120,7 @@ public final class PlanBuilder {
 
   /** A running step has already consumed its approval, so no second approval is requested. */
   private Optional<Reason> notApproved(Step step) {
-    if (step.impact() != Impact.DESTRUCTIVE) {
+    if (!step.impact().needsApproval()) {
       return Optional.empty();
     }
     ApprovalId approval = ApprovalIds.idFor(step, input.ledger().revision());

@@ -20,6 +20,7 @@ public record VolumeSpec(
     Layout tree,
     Optional<NodeName> arbiter,
     List<NodeName> nodes) {
+  public static final HostPath DEFAULT_MOUNT = new HostPath("/opt/docker");
   public static final HostPath DEFAULT_BRICKS = new HostPath("/gluster/volumes");
 
   public VolumeSpec {

@@ -11,6 +11,11 @@ public record BrickId(String value) implements Comparable<BrickId> {
     }
   }
 
+  /** An adopted brick has no marker file. Its volume-id xattr identifies it. */
+  public static BrickId adopted(VolumeId volume) {
+    return new BrickId("adopted/" + volume);
+  }
+
   @Override
   public int compareTo(BrickId other) {
     return value.compareTo(other.value);

@@ -8,6 +8,15 @@ public enum Impact {
    * Interrupts something that is running. Runs one at a time, and only if the safety check passes.
    */
   DISRUPTIVE,
+  /**
+   * Interrupts services to complete a change that nothing else depends on. Requires the operator's
+   * approval, and the cluster counts as converged without it.
+   */
+  DEFERRABLE,
   /** Can destroy data. Requires the operator's approval. */
-  DESTRUCTIVE
+  DESTRUCTIVE;
+
+  public boolean needsApproval() {
+    return this == DEFERRABLE || this == DESTRUCTIVE;
+  }
 }

@@ -11,7 +11,6 @@ import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.step.Fence;
-import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
@@ -190,7 +189,7 @@ final class AgentClient {
       return new StepResult.Retry("the step was not sent: " + describe(e));
     } catch (IOException | DecodeException e) {
       String reason = "the outcome of the step is unknown: " + describe(e);
-      return step.impact() == Impact.DESTRUCTIVE
+      return step.impact().needsApproval()
           ? new StepResult.Blocked(reason, APPROVE_AGAIN_REMEDY)
           : new StepResult.Retry(reason);
     }

@@ -149,6 +149,7 @@ record StatusEndpoints(
         node,
         affectedNodes(requested.step()),
         requested.step().description(),
+        requested.step().impact(),
         state);
   }
 

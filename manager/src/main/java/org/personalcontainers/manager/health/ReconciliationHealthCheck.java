@@ -70,7 +70,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
       case APPROVAL -> FindingCode.APPROVAL_REQUIRED;
       case MANUAL_ACTION -> FindingCode.MANUAL_ACTION_REQUIRED;
       case NODE, DEPENDENCY, SAFETY, RETRY, OPERATION -> FindingCode.RECONCILIATION_BLOCKED;
-      case UNMANAGED -> FindingCode.CONFIGURATION_NOTICE;
+      case UNMANAGED, OPTIONAL_APPROVAL -> FindingCode.CONFIGURATION_NOTICE;
     };
   }
 
@@ -132,8 +132,8 @@ final class ReconciliationHealthCheck implements HealthCheck {
       return true;
     }
     return switch (wait.kind()) {
-      case APPROVAL, RETRY -> false;
       case OPERATION -> true;
+      case APPROVAL, OPTIONAL_APPROVAL, RETRY -> false;
       case UNMANAGED -> findings.has(resource(wait), FindingCode.VOLUME_NOT_REPLICATED);
       case MANUAL_ACTION ->
           isNodeExplained(wait, findings)
@@ -176,8 +176,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
           String.join(" ", wait.text().lines().map(String::strip).toList())
               .replace(
                   "; left unchanged", "; the cluster leaves it unchanged. No action is needed.");
-      boolean hasRemedy =
-          wait.kind() != PlanResponse.Kind.SAFETY && wait.kind() != PlanResponse.Kind.APPROVAL;
+      boolean hasRemedy = wait.kind() != PlanResponse.Kind.SAFETY && wait.approval().isEmpty();
       List<String> parts = List.of(text.split("; ", hasRemedy ? 2 : 1));
       boolean startsWithNode = wait.node().filter(node -> text.startsWith(node + ":")).isPresent();
       messages.add(capitalize((startsWithNode ? "node " : "") + parts.getFirst()) + ".");
@@ -197,7 +196,10 @@ final class ReconciliationHealthCheck implements HealthCheck {
 
   private static String defaultRemedy(PlanResponse.Wait wait) {
     if (wait.approval().isPresent()) {
-      return "The step can destroy data. To allow it, run: pcctl cluster approve "
+      return (wait.kind() == PlanResponse.Kind.APPROVAL
+              ? "The step can destroy data."
+              : "The cluster works without this step.")
+          + " To allow it, run: pcctl cluster approve "
           + wait.approval().get();
     }
     return wait.node()

@@ -11,6 +11,7 @@ import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanFormatter;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.manager.planner.Planner;
@@ -70,7 +71,10 @@ public final class PlanView {
       case Reason.Prerequisite _, Reason.Queued _, Reason.Busy _ -> PlanResponse.Kind.DEPENDENCY;
       case Reason.InProgress _ -> PlanResponse.Kind.OPERATION;
       case Reason.Unsafe _ -> PlanResponse.Kind.SAFETY;
-      case Reason.NeedsApproval _ -> PlanResponse.Kind.APPROVAL;
+      case Reason.NeedsApproval(_, Step step) ->
+          step.impact() == Impact.DEFERRABLE
+              ? PlanResponse.Kind.OPTIONAL_APPROVAL
+              : PlanResponse.Kind.APPROVAL;
       case Reason.NeedsOperator _ -> PlanResponse.Kind.MANUAL_ACTION;
       case Reason.Advisory _, Reason.Unmanaged _ -> PlanResponse.Kind.UNMANAGED;
     };

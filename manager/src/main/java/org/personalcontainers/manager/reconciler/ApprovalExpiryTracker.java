@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.plan.ApprovalIds;
-import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
@@ -91,7 +90,7 @@ final class ApprovalExpiryTracker {
    */
   private static Set<ApprovalId> requiredApprovals(List<Step> due, ClusterState state) {
     return StepBackoff.nodeSteps(due).stream()
-        .filter(step -> step.impact() == Impact.DESTRUCTIVE)
+        .filter(step -> step.impact().needsApproval())
         .map(step -> ApprovalIds.idFor(step, state.ledger().revision()))
         .collect(Collectors.toSet());
   }

@@ -114,7 +114,7 @@ public record ClusterState(
       if (step instanceof WriteLedger(var entry)) {
         updated = write(updated, entry);
       }
-      if (step.impact() == Impact.DESTRUCTIVE) {
+      if (step.impact().needsApproval()) {
         updated = updated.withoutApproval(ApprovalIds.idFor(step, ledger.revision()));
       }
     }

@@ -16,7 +16,10 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 
-/** Parses the {@code storage} section. The volume "docker" is always added. */
+/**
+ * Parses the {@code storage} section. The volume "docker" is added unless another one is mounted in
+ * its place.
+ */
 final class StorageParser {
   static final SpecSection<StorageSpec> KEYS = new SpecSection<>();
 
@@ -83,7 +86,8 @@ final class StorageParser {
 
   private Map<String, Entry> withDocker(MappingReader storage, YamlNode.Mapping volumes) {
     Map<String, Entry> all = new LinkedHashMap<>();
-    if (volumes.extent() == Extent.COMPLETE) {
+    if (volumes.extent() == Extent.COMPLETE
+        && volumes.entries().stream().noneMatch(VolumeParser::hasDefaultMount)) {
       YamlNode empty = new YamlNode.Mapping(volumes.position(), Map.of(), Extent.COMPLETE);
       SourcePosition position = context.positionOf(storage.path(VOLUMES));
       all.put(VolumeParser.DOCKER, new Entry(VolumeParser.DOCKER, position, empty));

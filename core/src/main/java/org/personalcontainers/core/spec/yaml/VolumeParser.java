@@ -22,7 +22,7 @@ final class VolumeParser {
 
   private static final SpecKey<HostPath> MOUNT =
       KEYS.key("mount", ScalarTypes.custom("/opt/docker", HostPath::new), VolumeSpec::mount)
-          .orDefault(new HostPath("/opt/docker"), "the standard location");
+          .orDefault(VolumeSpec.DEFAULT_MOUNT, "the standard location");
   private static final SpecKey<Integer> REPLICAS =
       KEYS.key("replicas", ScalarTypes.count("3"), VolumeSpec::replicas);
   private static final SpecKey<HostPath> BRICKS =
@@ -51,6 +51,16 @@ final class VolumeParser {
     this.context = context;
     this.nodes = nodes;
     this.driver = driver;
+  }
+
+  static boolean hasDefaultMount(Entry volume) {
+    return volume.value() instanceof YamlNode.Mapping fields
+        && fields.entries().stream()
+            .anyMatch(
+                field ->
+                    field.key().equals(MOUNT.name())
+                        && field.value() instanceof YamlNode.Scalar path
+                        && path.text().equals(VolumeSpec.DEFAULT_MOUNT.value()));
   }
 
   Optional<PartialVolumeSpec> parse(KeyPath volumes, Entry entry) {
