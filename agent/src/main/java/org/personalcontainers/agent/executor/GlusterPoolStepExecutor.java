@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.executor;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -68,6 +69,11 @@ final class GlusterPoolStepExecutor {
           withVolume(start.volume(), start.expected(), this::start);
       case StorageStep.ReplaceBrick replace ->
           withVolume(replace.volume(), replace.expected(), v -> replace(replace, v, pool));
+      case StorageStep.AddBricks add ->
+          withVolume(add.volume(), add.expected(), volume -> addBricks(add, volume, pool));
+      case StorageStep.RemoveBricks remove ->
+          withVolume(remove.volume(), remove.expected(), v -> removeBricks(remove, v, pool));
+      case StorageStep.DetachPeer detach -> detach(detach, pool);
       case StorageStep.HealVolume heal -> withVolume(heal.volume(), heal.expected(), this::heal);
     };
   }
@@ -274,6 +280,57 @@ final class GlusterPoolStepExecutor {
         ? ifLocalBricksMatch(
             step.volume(), List.of(step.oldBrick()), BrickContent::isBlank, replaceIfEmpty)
         : replaceIfEmpty.run();
+  }
+
+  private StepResult addBricks(StorageStep.AddBricks step, GlusterVolume volume, GlusterPool pool) {
+    long present = countPresent(volume, step.bricks(), pool);
+    if (present == step.bricks().size()) {
+      return StepResults.done();
+    }
+    if (present > 0 || volume.bricks().size() + step.bricks().size() != step.replicas()) {
+      return bricksChanged(volume);
+    }
+    return ifLocalBricksMatch(
+        step.volume(),
+        step.bricks(),
+        GlusterPoolStepExecutor::isEmpty,
+        () ->
+            StepResults.from(
+                gluster.addBricks(step.volume(), step.bricks(), step.replicas(), step.arbiters())));
+  }
+
+  private StepResult removeBricks(
+      StorageStep.RemoveBricks step, GlusterVolume volume, GlusterPool pool) {
+    long present = countPresent(volume, step.bricks(), pool);
+    if (present == 0 && volume.bricks().size() == step.replicas()) {
+      return StepResults.done();
+    }
+    if (present < step.bricks().size() || volume.bricks().size() - present != step.replicas()) {
+      return bricksChanged(volume);
+    }
+    List<Brick> remaining = new ArrayList<>(volume.bricks());
+    step.bricks().forEach(location -> brickAt(volume, location, pool).ifPresent(remaining::remove));
+    return remaining.stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
+        ? StepResults.from(gluster.removeBricks(step.volume(), step.bricks(), step.replicas()))
+        : StepResults.stale("a remaining brick of volume " + step.volume() + " is not online");
+  }
+
+  private long countPresent(GlusterVolume volume, List<BrickLocation> bricks, GlusterPool pool) {
+    return bricks.stream().filter(location -> brickAt(volume, location, pool).isPresent()).count();
+  }
+
+  private static StepResult bricksChanged(GlusterVolume volume) {
+    return StepResults.stale("volume " + volume.name() + " does not have the expected bricks");
+  }
+
+  private StepResult detach(StorageStep.DetachPeer step, GlusterPool pool) {
+    GlusterPeer peer = pool.peers().get(step.expected());
+    if (peer == null) {
+      return StepResults.done();
+    }
+    return peer.hostname().equals(step.peer().value())
+        ? StepResults.from(gluster.detach(step.peer()))
+        : StepResults.stale("Gluster peer " + step.expected() + " is named " + peer.hostname());
   }
 
   private StepResult heal(GlusterVolume volume) {

@@ -103,6 +103,7 @@ final class BrickRules {
    */
   void checkLost(Step step, VolumeName volume, BrickLocation location) {
     if (context.ledger().volumes().get(volume) instanceof VolumeRecord.Created created
+        && !created.brickChanges().emptied().contains(location)
         && hasMarkerAndContent(volume, location, new BrickContent.Claimed(created.id())::equals)) {
       reportPossibleData(step, location, "it is intact, with its marker and volume-id xattr");
     }
@@ -136,12 +137,7 @@ final class BrickRules {
           highest = Math.max(highest, brick.number());
         }
       }
-      case VolumeRecord.Created(var id, var bricks, var replacement) -> {
-        for (BrickLocation brick : bricks) {
-          highest = Math.max(highest, brick.number());
-        }
-        highest = Math.max(highest, replacement.map(e -> e.newBrick().number()).orElse(0));
-      }
+      case VolumeRecord.Created created -> highest = created.highestNumber();
       case VolumeRecord.Local(var pending, var created) -> {
         highest = Math.max(number(pending.get(node)), number(created.get(node)));
       }
@@ -159,7 +155,7 @@ final class BrickRules {
       case VolumeRecord.Pending pending -> false;
       case VolumeRecord.Local(var pending, var created) ->
           number(created.get(location.node())) == location.number();
-      case VolumeRecord.Created(var id, var bricks, var replacement) -> {
+      case VolumeRecord.Created(_, var bricks, _, _) -> {
         for (BrickLocation brick : bricks) {
           if (brick.number() == location.number() && brick.node().equals(location.node())) {
             yield true;

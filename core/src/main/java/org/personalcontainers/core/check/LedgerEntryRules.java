@@ -65,6 +65,10 @@ final class LedgerEntryRules {
       case LedgerEntry.DirectoryReplaced replaced -> check(step, replaced);
       case LedgerEntry.BrickReplacementPending pending -> check(step, pending);
       case LedgerEntry.BrickReplaced replaced -> check(step, replaced);
+      case LedgerEntry.BrickSetEntry change ->
+          new BrickSetRules(context, violations).check(step, change);
+      case LedgerEntry.PeerDetached detached ->
+          new BrickSetRules(context, violations).checkDetach(step, detached.node(), detached.id());
     }
   }
 

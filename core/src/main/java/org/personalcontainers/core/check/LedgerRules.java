@@ -118,6 +118,9 @@ final class LedgerRules {
       case StorageStep.StartBrick start -> requireCreated(start, start.volume(), start.expected());
       case StorageStep.HealVolume heal -> requireCreated(heal, heal.volume(), heal.expected());
       case StorageStep.ReplaceBrick replace -> checkReplace(replace);
+      case StorageStep.AddBricks add -> requireCreated(add, add.volume(), add.expected());
+      case StorageStep.RemoveBricks remove ->
+          requireCreated(remove, remove.volume(), remove.expected());
       default -> {}
     }
   }
@@ -134,9 +137,9 @@ final class LedgerRules {
               bricks.contains(createBrick.location());
           case VolumeRecord.Local(var pending, var created) ->
               createBrick.location().equals(pending.get(createBrick.node()));
-          case VolumeRecord.Created(var id, var bricks, Optional<BrickReplacement> replacement) ->
-              replacement.isPresent()
-                  && replacement.get().newBrick().equals(createBrick.location());
+          case VolumeRecord.Created created ->
+              !created.bricks().contains(createBrick.location())
+                  && created.allBricks().anyMatch(createBrick.location()::equals);
         };
     if (!recorded || !createBrick.location().node().equals(createBrick.node())) {
       notRecorded(createBrick, "this brick is not pending on this node");

@@ -57,6 +57,17 @@ final class StorageRules {
           requireVolume(start, status, start.volume(), start.expected());
       case StorageStep.HealVolume heal ->
           requireVolume(heal, status, heal.volume(), heal.expected());
+      case StorageStep.AddBricks add -> {
+        requireVolume(add, status, add.volume(), add.expected());
+        new BrickSetRules(context, violations).check(add);
+      }
+      case StorageStep.RemoveBricks remove -> {
+        requireVolume(remove, status, remove.volume(), remove.expected());
+        new BrickSetRules(context, violations).check(remove, status);
+      }
+      case StorageStep.DetachPeer detach ->
+          new BrickSetRules(context, violations)
+              .checkDetach(detach, detach.peer(), detach.expected());
       case StorageStep.ReplaceBrick replace -> {
         requireVolume(replace, status, replace.volume(), replace.expected());
         bricks.checkUnused(replace, replace.volume(), replace.newBrick());

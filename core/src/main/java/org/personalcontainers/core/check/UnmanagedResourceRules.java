@@ -98,6 +98,8 @@ final class UnmanagedResourceRules {
       case LedgerEntry.SwarmCreated created -> {}
       case LedgerEntry.VolumeCreated created -> {}
       case LedgerEntry.DirectoryCreated created -> {}
+      case LedgerEntry.BrickSetEntry change -> requireVolume(step, change.volume());
+      case LedgerEntry.PeerDetached detached -> requireMember(step, detached.node());
       case LedgerEntry.BrickReplaced replaced -> {}
     }
   }
@@ -165,6 +167,12 @@ final class UnmanagedResourceRules {
         requireNode(step, replace.newBrick().node());
       }
       case StorageStep.HealVolume heal -> requireVolume(step, heal.volume());
+      case StorageStep.AddBricks add -> {
+        requireVolume(step, add.volume());
+        add.bricks().forEach(brick -> requireNode(step, brick.node()));
+      }
+      case StorageStep.RemoveBricks remove -> requireVolume(step, remove.volume());
+      case StorageStep.DetachPeer detach -> requireMember(step, detach.peer());
       case StorageStep.MountVolume mount -> requireVolume(step, mount.volume());
       case StorageStep.CreateDirectories directories -> requireVolume(step, directories.volume());
       default -> {}

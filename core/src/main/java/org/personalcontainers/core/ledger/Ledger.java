@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
@@ -160,6 +161,25 @@ public record Ledger(
     updated.put(node, id);
     return new Ledger(
         cluster, revision, swarm, updated, ranges, volumes, approvals, removed, operations);
+  }
+
+  Ledger withoutPeer(NodeName node) {
+    SortedMap<NodeName, PeerId> updated = SortedCopies.without(peers, node);
+    return new Ledger(
+        cluster, revision, swarm, updated, ranges, volumes, approvals, removed, operations);
+  }
+
+  /** Returns whether a Gluster volume has a brick on the node, or is about to get one. */
+  public boolean hasBrickOn(NodeName node) {
+    return volumes.values().stream()
+        .flatMap(
+            record ->
+                switch (record) {
+                  case VolumeRecord.Pending pending -> pending.bricks().stream();
+                  case VolumeRecord.Created created -> created.allBricks();
+                  case VolumeRecord.Local _ -> Stream.<BrickLocation>empty();
+                })
+        .anyMatch(brick -> brick.node().equals(node));
   }
 
   Ledger with(NetworkName network, NodeName node, Subnet range) {

@@ -70,4 +70,53 @@ public sealed interface LedgerEntry {
       implements LedgerEntry {}
 
   record BrickReplaced(VolumeName volume) implements LedgerEntry {}
+
+  /** A change to the bricks of an existing volume. */
+  sealed interface BrickSetEntry extends LedgerEntry {
+    VolumeName volume();
+  }
+
+  /**
+   * Written again, with new brick numbers, after a failed attempt, and without bricks to cancel.
+   *
+   * @param superseded the bricks that the new ones will replace
+   */
+  record BrickAdditionPending(
+      VolumeName volume, List<BrickLocation> bricks, List<BrickLocation> superseded)
+      implements BrickSetEntry {
+    public BrickAdditionPending {
+      bricks = List.copyOf(bricks);
+      superseded = List.copyOf(superseded);
+    }
+  }
+
+  /** Gluster has the pending bricks. They are not verified yet. */
+  record BricksAdded(VolumeName volume, List<BrickLocation> bricks) implements BrickSetEntry {
+    public BricksAdded {
+      bricks = List.copyOf(bricks);
+    }
+  }
+
+  record BricksVerified(VolumeName volume, List<BrickLocation> bricks) implements BrickSetEntry {
+    public BricksVerified {
+      bricks = List.copyOf(bricks);
+    }
+  }
+
+  /** Gluster no longer has the bricks. Their directories are kept. */
+  record BricksRemoved(VolumeName volume, List<BrickLocation> bricks) implements BrickSetEntry {
+    public BricksRemoved {
+      bricks = List.copyOf(bricks);
+    }
+  }
+
+  /** The health checks report exactly these bricks as emptied. */
+  record BricksEmptied(VolumeName volume, List<BrickLocation> bricks) implements BrickSetEntry {
+    public BricksEmptied {
+      bricks = List.copyOf(bricks);
+    }
+  }
+
+  /** The node has left the Gluster pool. It can join again with any UUID. */
+  record PeerDetached(NodeName node, PeerId id) implements LedgerEntry {}
 }

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.ledger;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,6 +42,8 @@ public final class LedgerWriter {
       case LedgerEntry.DirectoryReplaced replaced -> replaceDirectory(ledger, replaced);
       case LedgerEntry.BrickReplacementPending pending -> recordReplacementPending(ledger, pending);
       case LedgerEntry.BrickReplaced replaced -> recordBrickReplaced(ledger, replaced);
+      case LedgerEntry.BrickSetEntry change -> changeBricks(ledger, change);
+      case LedgerEntry.PeerDetached detached -> detachPeer(ledger, detached);
     };
   }
 
@@ -219,10 +220,10 @@ public final class LedgerWriter {
       Ledger ledger, LedgerEntry.BrickReplacementPending entry) {
     if (ledger.volumes().get(entry.volume()) instanceof VolumeRecord.Created created
         && created.bricks().contains(entry.replacement().oldBrick())
-        && entry.replacement().newBrick().number() > highestNumberOf(created)) {
+        && entry.replacement().newBrick().number() > created.highestNumber()) {
       VolumeRecord replacing =
           new VolumeRecord.Created(
-              created.id(), created.bricks(), Optional.of(entry.replacement()));
+              created.id(), created.bricks(), Optional.of(entry.replacement()), created.changes());
       return written(ledger.with(entry.volume(), replacing));
     }
     return rejected("volume " + entry.volume() + " has no such brick to replace");
@@ -232,23 +233,26 @@ public final class LedgerWriter {
     if (ledger.volumes().get(entry.volume()) instanceof VolumeRecord.Created created
         && created.replacement().isPresent()) {
       return written(
-          ledger.with(entry.volume(), withBrickReplaced(created, created.replacement().get())));
+          ledger.with(
+              entry.volume(), BrickSetWriter.replace(created, created.replacement().get())));
     }
     return rejected("volume " + entry.volume() + " has no pending brick replacement");
   }
 
-  private static VolumeRecord withBrickReplaced(
-      VolumeRecord.Created created, VolumeRecord.BrickReplacement replacement) {
-    List<BrickLocation> bricks = new ArrayList<>(created.bricks());
-    bricks.replaceAll(
-        brick -> brick.equals(replacement.oldBrick()) ? replacement.newBrick() : brick);
-    return new VolumeRecord.Created(created.id(), bricks, Optional.empty());
+  private static Outcome changeBricks(Ledger ledger, LedgerEntry.BrickSetEntry entry) {
+    Optional<VolumeRecord.Created> changed =
+        ledger.volumes().get(entry.volume()) instanceof VolumeRecord.Created created
+            ? BrickSetWriter.write(created, entry)
+            : Optional.empty();
+    return changed
+        .map(record -> written(ledger.with(entry.volume(), record)))
+        .orElseGet(() -> rejected("the bricks of volume " + entry.volume() + " have changed"));
   }
 
-  private static int highestNumberOf(VolumeRecord.Created created) {
-    int replacing =
-        created.replacement().map(replacement -> replacement.newBrick().number()).orElse(0);
-    return Math.max(replacing, highestNumber(created.bricks()));
+  private static Outcome detachPeer(Ledger ledger, LedgerEntry.PeerDetached entry) {
+    return entry.id().equals(ledger.peers().get(entry.node())) && !ledger.hasBrickOn(entry.node())
+        ? written(ledger.withoutPeer(entry.node()))
+        : rejected(entry.node() + " has a brick or is not recorded as peer " + entry.id());
   }
 
   private static int highestNumber(List<BrickLocation> bricks) {

@@ -3,6 +3,7 @@ package org.personalcontainers.core.ledger;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.VolumeId;
@@ -19,12 +20,41 @@ public sealed interface VolumeRecord {
   /**
    * The volume exists.
    *
+   * @param bricks in Gluster's order, so an arbiter is last
    * @param replacement the brick replacement in progress, if any
+   * @param changes empty if there are none
    */
-  record Created(VolumeId id, List<BrickLocation> bricks, Optional<BrickReplacement> replacement)
+  record Created(
+      VolumeId id,
+      List<BrickLocation> bricks,
+      Optional<BrickReplacement> replacement,
+      Optional<BrickChanges> changes)
       implements VolumeRecord {
     public Created {
       bricks = List.copyOf(bricks);
+      changes = changes.filter(present -> !present.equals(BrickChanges.NONE));
+    }
+
+    public Created(
+        VolumeId id, List<BrickLocation> bricks, Optional<BrickReplacement> replacement) {
+      this(id, bricks, replacement, Optional.empty());
+    }
+
+    public BrickChanges brickChanges() {
+      return changes.orElse(BrickChanges.NONE);
+    }
+
+    /** Returns the bricks, including those that are about to be added. */
+    public Stream<BrickLocation> allBricks() {
+      return Stream.of(
+              bricks.stream(),
+              brickChanges().adding().stream(),
+              replacement.map(BrickReplacement::newBrick).stream())
+          .flatMap(locations -> locations);
+    }
+
+    public int highestNumber() {
+      return allBricks().mapToInt(BrickLocation::number).max().orElse(0);
     }
   }
 

@@ -218,7 +218,7 @@ public final class NodeOutageSafetyCheck {
         .volumes()
         .forEach(
             (name, record) -> {
-              if (record instanceof VolumeRecord.Created(var id, var bricks, var replacement)
+              if (record instanceof VolumeRecord.Created(_, var bricks, _, _)
                   && bricks.stream().anyMatch(brick -> brick.node().equals(node))
                   && !wasDeletedManually(input, name, node)) {
                 volumeNames.add(name);

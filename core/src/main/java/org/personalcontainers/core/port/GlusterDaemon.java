@@ -75,5 +75,26 @@ public interface GlusterDaemon {
 
   DaemonResult replace(VolumeName volume, BrickLocation oldBrick, BrickLocation newBrick);
 
+  /**
+   * Adds empty bricks as further replicas. Rejected if the volume has an arbiter.
+   *
+   * @param replicas the number of bricks afterwards
+   */
+  DaemonResult addBricks(VolumeName volume, List<BrickLocation> bricks, int replicas, int arbiters);
+
+  /**
+   * Removes bricks, whether their nodes are up or not. The directories keep their files and xattrs.
+   * Rejected if an arbiter would remain.
+   *
+   * @param replicas the number of bricks afterwards
+   */
+  DaemonResult removeBricks(VolumeName volume, List<BrickLocation> bricks, int replicas);
+
+  /**
+   * Removes a peer from the pool, also while it or other peers are down. Rejected if it shares a
+   * volume with other nodes.
+   */
+  DaemonResult detach(NodeName peer);
+
   DaemonResult heal(VolumeName volume);
 }

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -301,7 +302,7 @@ public sealed interface StorageStep extends NodeStep {
       VolumeId expected,
       BrickLocation oldBrick,
       BrickLocation newBrick,
-      Loss loss)
+      ReplaceBrick.Loss loss)
       implements PoolStep {
     /** The data that is lost with the old brick. */
     public enum Loss {
@@ -320,7 +321,7 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public String action() {
-      return (loss == Loss.REPLICA ? "replace brick " : "replace blank brick ")
+      return (loss == ReplaceBrick.Loss.REPLICA ? "replace brick " : "replace blank brick ")
           + oldBrick.path()
           + " of volume "
           + volume
@@ -337,6 +338,128 @@ public sealed interface StorageStep extends NodeStep {
           current ->
               healed(current, brick -> online(brick).equals(old) ? replacement : brick).build());
       state.putBrick(newBrick, volume, new BrickContent.Claimed(expected));
+    }
+  }
+
+  /**
+   * Adds empty bricks to a started volume. Self-heal fills them. Gluster cannot add bricks to a
+   * volume that has an arbiter.
+   *
+   * @param replicas the number of bricks afterwards
+   * @param arbiters 1 if the last new brick is an arbiter
+   */
+  record AddBricks(
+      NodeName node,
+      VolumeName volume,
+      VolumeId expected,
+      List<BrickLocation> bricks,
+      int replicas,
+      int arbiters)
+      implements PoolStep {
+    public AddBricks {
+      bricks = List.copyOf(bricks);
+    }
+
+    @Override
+    public String action() {
+      return "add "
+          + (arbiters > 0 ? "arbiter " : "")
+          + StepText.bricks(bricks)
+          + " to volume "
+          + volume;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      List<Brick> added =
+          bricks.stream().map(location -> state.brick(location, Brick.State.ONLINE)).toList();
+      state.updateVolume(
+          volume,
+          current ->
+              current.toBuilder()
+                  .bricks(Stream.concat(current.bricks().stream(), added.stream()).toList())
+                  .replicas(replicas)
+                  .arbiters(arbiters)
+                  .build());
+      bricks.forEach(
+          location -> state.putBrick(location, volume, new BrickContent.Claimed(expected)));
+    }
+  }
+
+  /**
+   * Removes bricks from a volume and keeps their directories. An arbiter must be among them.
+   *
+   * @param replicas the number of bricks afterwards
+   */
+  record RemoveBricks(
+      NodeName node,
+      VolumeName volume,
+      VolumeId expected,
+      List<BrickLocation> bricks,
+      int replicas,
+      RemoveBricks.Loss loss)
+      implements PoolStep {
+    public RemoveBricks {
+      bricks = List.copyOf(bricks);
+    }
+
+    /** What the volume loses with the bricks. */
+    public enum Loss {
+      /**
+       * The volume has fewer copies afterwards, or the bricks could have data that no other has.
+       */
+      REPLICA,
+      /** The bricks hold no data, or verified bricks have taken their place. */
+      NONE
+    }
+
+    @Override
+    public Impact impact() {
+      return loss == RemoveBricks.Loss.NONE ? Impact.DISRUPTIVE : Impact.DESTRUCTIVE;
+    }
+
+    @Override
+    public String action() {
+      return "remove %s from volume %s, which leaves %s (no directory is deleted)"
+          .formatted(
+              StepText.bricks(bricks), volume, replicas == 1 ? "1 brick" : replicas + " bricks");
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      List<Brick> removed =
+          bricks.stream().map(location -> state.brick(location, Brick.State.ONLINE)).toList();
+      state.updateVolume(
+          volume,
+          current ->
+              current.toBuilder()
+                  .bricks(
+                      current.bricks().stream().filter(b -> !removed.contains(online(b))).toList())
+                  .replicas(replicas)
+                  .arbiters(0)
+                  .pendingHeals(Fact.known(0))
+                  .build());
+    }
+  }
+
+  /** Removes a node without bricks from the pool. The node can be down. */
+  record DetachPeer(NodeName node, NodeName peer, PeerId expected) implements PoolStep {
+    @Override
+    public String action() {
+      return "remove " + peer + " from the Gluster pool";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateAll(
+          status ->
+              status.withPool(
+                  status
+                      .pool()
+                      .map(
+                          pool ->
+                              new GlusterPool(
+                                  pool.self(), SortedCopies.without(pool.peers(), expected)))));
     }
   }
 

@@ -38,6 +38,7 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.DirectoryCreated created -> Impact.SAFE;
       case LedgerEntry.BrickReplacementPending pending -> Impact.SAFE;
       case LedgerEntry.BrickReplaced replaced -> Impact.SAFE;
+      case LedgerEntry.BrickSetEntry _, LedgerEntry.PeerDetached _ -> Impact.SAFE;
     };
   }
 
@@ -109,7 +110,27 @@ public record WriteLedger(LedgerEntry entry) implements Step {
               + volume;
       case LedgerEntry.BrickReplaced(var volume) ->
           "that the brick of volume " + volume + " was replaced";
+      case LedgerEntry.BrickSetEntry change -> describe(change);
+      case LedgerEntry.PeerDetached(var node, _) -> "that " + node + " has left the Gluster pool";
     };
+  }
+
+  private static String describe(LedgerEntry.BrickSetEntry entry) {
+    return "that volume "
+        + entry.volume()
+        + switch (entry) {
+          case LedgerEntry.BrickAdditionPending(_, var bricks, _) ->
+              bricks.isEmpty() ? " gets no new brick" : " will get " + StepText.bricks(bricks);
+          case LedgerEntry.BricksAdded(_, var bricks) -> " now has " + StepText.bricks(bricks);
+          case LedgerEntry.BricksVerified(_, var bricks) ->
+              " has a complete copy in " + StepText.bricks(bricks);
+          case LedgerEntry.BricksRemoved(_, var bricks) ->
+              " no longer uses " + StepText.bricks(bricks);
+          case LedgerEntry.BricksEmptied(_, var bricks) ->
+              bricks.isEmpty()
+                  ? " has no emptied brick"
+                  : " has lost the files in " + StepText.bricks(bricks);
+        };
   }
 
   /** Returns the lock subject. A volume replaces only one brick at a time. */

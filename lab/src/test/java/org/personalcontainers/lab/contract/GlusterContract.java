@@ -198,6 +198,47 @@ abstract class GlusterContract extends PoolContract {
     replaceBrick(nodes.get(2), first);
   }
 
+  @Test
+  void changesReplicaCountAndArbiter() {
+    List<NodePorts> nodes = volume();
+    NodePorts first = nodes.getFirst();
+    List<BrickLocation> fourth = createBricks(List.of(first), 2);
+    assertDone(() -> first.gluster().addBricks(DATA, fourth, 4, 0));
+    eventually(() -> brickIs(first, 3, Brick.State.ONLINE));
+    assertDone(() -> first.gluster().heal(DATA));
+    eventually(() -> volume(first).pendingHeals().equals(Fact.known(0)));
+
+    List<BrickLocation> old = List.of(brick(first, 1), brick(nodes.get(2), 1));
+    assertDone(() -> first.gluster().removeBricks(DATA, old, 2));
+    assertEquals(fourth.getFirst().path(), volume(first).bricks().getLast().path());
+    assertEquals(
+        new BrickContent.Claimed(volume(first).id()),
+        require(awaitKnown(first.host()::bricks), DATA).bricks().get(1));
+
+    List<BrickLocation> arbiter = createBricks(List.of(nodes.get(2)), 3);
+    assertDone(() -> first.gluster().addBricks(DATA, arbiter, 3, 1));
+    assertEquals(1, volume(first).arbiters());
+    List<BrickLocation> another = createBricks(List.of(first), 4);
+    assertRejected(() -> first.gluster().addBricks(DATA, another, 4, 0));
+    assertRejected(() -> first.gluster().removeBricks(DATA, fourth, 2));
+  }
+
+  @Test
+  void detachesStoppedPeerOnlyAfterItsBrickIsRemoved() {
+    List<NodePorts> nodes = volume();
+    NodePorts first = nodes.getFirst();
+    NodePorts third = nodes.get(2);
+    PeerId id = self(third);
+    nodes().powerOff(third);
+    eventually(() -> !isConnectedPeer(first, id) && !isConnectedPeer(nodes.get(1), id));
+
+    assertRejected(() -> first.gluster().detach(third.name()));
+    assertDone(() -> first.gluster().removeBricks(DATA, List.of(brick(third, 1)), 2));
+    assertDone(() -> first.gluster().detach(third.name()));
+    assertDone(() -> first.gluster().detach(third.name()));
+    eventually(() -> !awaitKnown(nodes.get(1).gluster()::pool).peers().containsKey(id));
+  }
+
   /** The replacement fails because glusterd cannot mount the volume. */
   @Test
   void resyncsVolumeFromPeersAfterFailedReplaceBrick() {

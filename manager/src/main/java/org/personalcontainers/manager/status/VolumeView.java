@@ -132,7 +132,7 @@ public record VolumeView(PlanningInput input, List<Finding> findings) {
   private static List<VolumeList.Brick> recordedBricks(VolumeRecord volumeRecord) {
     return switch (volumeRecord) {
       case VolumeRecord.Pending(List<BrickLocation> bricks) -> bricks(bricks, BrickState.PENDING);
-      case VolumeRecord.Created(var id, List<BrickLocation> bricks, var replacement) ->
+      case VolumeRecord.Created(_, List<BrickLocation> bricks, _, _) ->
           bricks(bricks, BrickState.UNKNOWN);
       case VolumeRecord.Local(var pending, var created) ->
           bricks(List.copyOf(created.values()), BrickState.CREATED);

@@ -176,6 +176,22 @@ public final class GlusterCliAdapter implements GlusterDaemon {
     return runPoolWide(() -> volumes.replace(volume, old, replacement));
   }
 
+  @Override
+  public DaemonResult addBricks(
+      VolumeName volume, List<BrickLocation> bricks, int replicas, int arbiters) {
+    return runPoolWide(() -> volumes.addBricks(volume, bricks, replicas, arbiters));
+  }
+
+  @Override
+  public DaemonResult removeBricks(VolumeName volume, List<BrickLocation> bricks, int replicas) {
+    return runPoolWide(() -> volumes.removeBricks(volume, bricks, replicas));
+  }
+
+  @Override
+  public DaemonResult detach(NodeName peer) {
+    return runPoolWide(() -> peers.detach(peer));
+  }
+
   /** Listing the pending files is as slow as counting them, so it runs outside the lock. */
   @Override
   public DaemonResult heal(VolumeName volume) {

@@ -44,6 +44,15 @@ final class PeerOperations {
         .orElseGet(() -> gluster.run(PROBE_TIMEOUT, "peer", "probe", peer.value()).toResult());
   }
 
+  /** Without force, Gluster refuses while any other peer is down. */
+  DaemonResult detach(NodeName peer) {
+    return switch (gluster.run(PROBE_TIMEOUT, "peer", "detach", peer.value(), "force")) {
+      case GlusterReply.Failure(_, String text) when text.contains("is not part of cluster") ->
+          new DaemonResult.Done();
+      case GlusterReply reply -> reply.toResult();
+    };
+  }
+
   DaemonResult restore(PeerId identity) {
     return UUID_PATTERN.matcher(identity.value()).matches()
         ? restoreWithoutPeers(identity)

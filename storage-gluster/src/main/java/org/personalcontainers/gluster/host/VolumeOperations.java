@@ -170,34 +170,57 @@ final class VolumeOperations {
   }
 
   DaemonResult replace(VolumeName volume, BrickLocation old, BrickLocation replacement) {
-    Optional<DaemonResult> blocker = findBlocker(List.of(replacement));
-    return blocker.orElseGet(
-        () ->
-            recordSelfHealStart(
-                volume,
-                localBricks.syncAfter(
-                    replaceBrick(volume, brick(old), brick(replacement)), List.of(replacement))));
-  }
-
-  /**
-   * If the commit fails locally, only the local glusterd has the new brick, and its next command
-   * would make that permanent. A restart makes it reload the volume from its peers.
-   */
-  private DaemonResult replaceBrick(VolumeName volume, String old, String replacement) {
-    GlusterReply reply =
-        gluster.run(
-            TIMEOUT,
+    return attach(
+        volume,
+        List.of(replacement),
+        List.of(
             "volume",
             "replace-brick",
             volume.value(),
-            old,
-            replacement,
+            brick(old),
+            brick(replacement),
             "commit",
-            "force");
+            "force"));
+  }
+
+  DaemonResult addBricks(
+      VolumeName volume, List<BrickLocation> bricks, int replicas, int arbiters) {
+    return attach(volume, bricks, resizeCommand("add-brick", volume, bricks, replicas, arbiters));
+  }
+
+  DaemonResult removeBricks(VolumeName volume, List<BrickLocation> bricks, int replicas) {
+    return changeBricks(volume, resizeCommand("remove-brick", volume, bricks, replicas, 0));
+  }
+
+  /** Without force, Gluster rejects the system disk and a second brick on the same node. */
+  private static List<String> resizeCommand(
+      String verb, VolumeName volume, List<BrickLocation> bricks, int replicas, int arbiters) {
+    List<String> command =
+        new ArrayList<>(
+            List.of("volume", verb, volume.value(), "replica", Integer.toString(replicas)));
+    if (arbiters > 0) {
+      command.addAll(List.of("arbiter", Integer.toString(arbiters)));
+    }
+    bricks.forEach(location -> command.add(brick(location)));
+    command.add("force");
+    return command;
+  }
+
+  private DaemonResult attach(VolumeName volume, List<BrickLocation> bricks, List<String> command) {
+    return findBlocker(bricks)
+        .orElseGet(() -> localBricks.syncAfter(changeBricks(volume, command), bricks));
+  }
+
+  /**
+   * If the commit fails locally, only the local glusterd has the change, and its next command would
+   * make that permanent. A restart makes it reload the volume from its peers.
+   */
+  private DaemonResult changeBricks(VolumeName volume, List<String> command) {
+    GlusterReply reply = gluster.run(TIMEOUT, command);
     return reply instanceof GlusterReply.Failure(_, String text)
             && GlusterErrors.isLocalCommitFailure(text)
         ? restarter.restartAfter(List.of(), reply::toResult)
-        : reply.toResult();
+        : recordSelfHealStart(volume, reply.toResult());
   }
 
   DaemonResult heal(VolumeName volume) {

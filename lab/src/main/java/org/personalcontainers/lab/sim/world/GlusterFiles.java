@@ -72,6 +72,10 @@ record GlusterFiles(
       return new Definition(id, version + 1, state, arbiters, bricks, all);
     }
 
+    Definition withBricks(List<BrickEntry> newBricks, int newArbiters) {
+      return new Definition(id, version + 1, state, newArbiters, newBricks, options);
+    }
+
     Definition with(BrickEntry old, BrickEntry replacement) {
       List<BrickEntry> replaced =
           bricks.stream().map(brick -> brick.equals(old) ? replacement : brick).toList();

@@ -1,8 +1,10 @@
 package org.personalcontainers.lab.sim.world;
 
+import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.lab.sim.world.GlusterFiles.PeerEntry;
@@ -96,6 +98,40 @@ final class PeerCommands {
     Glusterd.Link link = machine.glusterd().link(peer);
     link.change(LinkState.UP);
     link.report(LinkState.UP);
+  }
+
+  DaemonResult detach(NodeName name) {
+    GlusterTransaction transaction = new GlusterTransaction(world, machine);
+    return GlusterTransaction.peer(machine, name)
+        .map(
+            peer ->
+                transaction.findBlocker().orElseGet(() -> detach(peer, transaction.participants())))
+        .orElseGet(DaemonResult.Done::new);
+  }
+
+  /** Only the connected peers learn of it. The detached peer drops its peers and volumes. */
+  private DaemonResult detach(PeerId peer, List<Machine> participants) {
+    if (machine.disks().gluster.volumes().values().stream()
+        .flatMap(definition -> definition.bricks().stream())
+        .anyMatch(brick -> brick.host().equals(peer))) {
+      return new DaemonResult.Rejected("Peer hosts one or more bricks");
+    }
+    machine.effect(
+        "detach of peer " + peer,
+        () -> {
+          removePeer(machine, peer);
+          participants.forEach(member -> removePeer(member, peer));
+        });
+    return new DaemonResult.Done();
+  }
+
+  private static void removePeer(Machine member, PeerId peer) {
+    GlusterFiles files = member.disks().gluster;
+    member.disks().gluster =
+        files.self().equals(peer)
+            ? GlusterFiles.NONE.withUuid(peer)
+            : new GlusterFiles(
+                files.self(), SortedCopies.without(files.peers(), peer), files.volumes());
   }
 
   DaemonResult restore(PeerId identity) {

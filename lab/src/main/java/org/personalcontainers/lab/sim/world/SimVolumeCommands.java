@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.VolumeName;
@@ -259,6 +260,67 @@ final class SimVolumeCommands {
     }
     commit("brick of " + name, name, next);
     return new DaemonResult.Done();
+  }
+
+  DaemonResult addBricks(
+      VolumeName name,
+      Definition definition,
+      List<BrickLocation> locations,
+      int replicas,
+      int arbiters) {
+    return inTransaction(
+        5_000,
+        () -> {
+          if (definition.arbiters() > 0) {
+            return new DaemonResult.Rejected(
+                "Increasing replica count for arbiter volumes is not supported.");
+          }
+          if (definition.bricks().size() + locations.size() != replicas) {
+            return new DaemonResult.Rejected("Incorrect number of bricks supplied");
+          }
+          return disconnected(machine, locations)
+              .orElseGet(() -> claimAndAdd(name, definition, locations, arbiters));
+        });
+  }
+
+  private DaemonResult claimAndAdd(
+      VolumeName name, Definition definition, List<BrickLocation> locations, int arbiters) {
+    List<BrickEntry> added = brickEntries(locations);
+    Definition next =
+        definition.withBricks(
+            Stream.concat(definition.bricks().stream(), added.stream()).toList(), arbiters);
+    List<Machine> members = new ArrayList<>(transaction.participants());
+    members.addFirst(machine);
+    for (Machine member : members) {
+      Optional<DaemonResult> failure =
+          disconnected(member, locations).or(() -> claims.claim(member, name, next, added));
+      if (failure.isPresent()) {
+        return failure.get();
+      }
+    }
+    commit("new bricks of " + name, name, next);
+    return new DaemonResult.Done();
+  }
+
+  DaemonResult removeBricks(
+      VolumeName name, Definition definition, List<BrickLocation> locations, int replicas) {
+    return inTransaction(
+        1_000,
+        () -> {
+          List<BrickEntry> remaining =
+              definition.bricks().stream()
+                  .filter(brick -> !locations.contains(brick.location()))
+                  .toList();
+          if (remaining.size() != replicas
+              || definition.bricks().size() - locations.size() != replicas) {
+            return new DaemonResult.Rejected("Incorrect brick for volume " + name);
+          }
+          if (remaining.stream().anyMatch(definition::isArbiter)) {
+            return new DaemonResult.Rejected("Removed bricks must contain arbiter");
+          }
+          commit("removal of bricks of " + name, name, definition.withBricks(remaining, 0));
+          return new DaemonResult.Done();
+        });
   }
 
   DaemonResult heal(VolumeName name, Definition definition) {

@@ -208,6 +208,24 @@ final class SimulatedGluster implements GlusterDaemon {
   }
 
   @Override
+  public DaemonResult addBricks(
+      VolumeName volume, List<BrickLocation> bricks, int replicas, int arbiters) {
+    return onVolume(
+        volume, definition -> commands.addBricks(volume, definition, bricks, replicas, arbiters));
+  }
+
+  @Override
+  public DaemonResult removeBricks(VolumeName volume, List<BrickLocation> bricks, int replicas) {
+    return onVolume(
+        volume, definition -> commands.removeBricks(volume, definition, bricks, replicas));
+  }
+
+  @Override
+  public DaemonResult detach(NodeName peer) {
+    return ifResponsive(() -> peerCommands.detach(peer));
+  }
+
+  @Override
   public DaemonResult heal(VolumeName volume) {
     return onVolume(volume, definition -> commands.heal(volume, definition));
   }

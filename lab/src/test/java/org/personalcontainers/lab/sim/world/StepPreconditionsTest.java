@@ -126,6 +126,10 @@ class StepPreconditionsTest {
         new StorageStep.StartBrick(pi(1), DOCKER, VOLUME),
         new StorageStep.ReplaceBrick(
             pi(1), DOCKER, VOLUME, location(1, 1), location(1, 2), Loss.REPLICA),
+        new StorageStep.AddBricks(pi(1), DOCKER, VOLUME, List.of(location(1, 2)), 4, 0),
+        new StorageStep.RemoveBricks(
+            pi(1), DOCKER, VOLUME, List.of(location(1, 1)), 2, StorageStep.RemoveBricks.Loss.NONE),
+        new StorageStep.DetachPeer(pi(1), pi(2), PEER),
         new StorageStep.HealVolume(pi(1), DOCKER, VOLUME));
   }
 
@@ -180,6 +184,7 @@ class StepPreconditionsTest {
               || step instanceof SwarmStep.RestartDocker
               || step instanceof SwarmStep.RemoveMember
               || step instanceof SwarmStep.CreateMacvlanRange
+              || step instanceof StorageStep.DetachPeer
               || step instanceof StorageStep.MountVolume
               || step instanceof StorageStep.CreateDirectories;
       if (!expectsNothing) {
