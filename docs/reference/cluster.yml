@@ -115,6 +115,11 @@ storage:
   # Type: gluster or local. Default: gluster with three or more nodes, otherwise local.
   driver: gluster
 
+  # Authenticates and encrypts Gluster's connections with TLS. Changing it stops the services that
+  # use the volumes for about a minute, and needs an approval.
+  # Type: true or false. Default: true for a new cluster; an existing or adopted cluster keeps its setting.
+  tls: true
+
   # Volumes, by name. docker exists unless another volume is mounted at /opt/docker; list it only to
   # change its settings.
   # Type: mapping; names use lower-case letters, digits, - and _ ("all" is reserved). Default: only docker.

@@ -2,17 +2,19 @@ package org.personalcontainers.agent.executor;
 
 import java.util.Optional;
 import org.personalcontainers.core.cert.CertificateBundle;
+import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.StepResult;
 
 /** Executes steps that configure the operating system. */
 final class HostStepExecutor {
   private final HostSystem host;
-  private final Optional<CertificateBundle> payload;
+  private final StepPayload payload;
 
-  HostStepExecutor(HostSystem host, Optional<CertificateBundle> payload) {
+  HostStepExecutor(HostSystem host, StepPayload payload) {
     this.host = host;
     this.payload = payload;
   }
@@ -43,9 +45,16 @@ final class HostStepExecutor {
           StepResults.done();
       case HostStep.InstallCertificates install ->
           payload
+              .certificates()
               .map(bundle -> installCertificates(install, bundle))
               .orElseGet(
                   () -> StepResults.retry("the step request did not include the certificates"));
+      case HostStep.CreateStorageKey create -> StepResults.from(host.createStorageKey());
+      case HostStep.InstallStorageCertificate install -> installStorageCertificate(install, status);
+      case HostStep.SetStorageTls set
+          when status.storageTlsOrNone().mode() == StorageTlsStatus.Mode.of(set.enabled()) ->
+          StepResults.done();
+      case HostStep.SetStorageTls set -> StepResults.from(host.setStorageTls(set.enabled()));
       case HostStep.ConfigureInternalIngress configure ->
           StepResults.from(host.configureInternalIngress(configure.config()));
       case HostStep.SetDockerGid setGid when status.dockerGid().equals(Optional.of(setGid.gid())) ->
@@ -71,5 +80,16 @@ final class HostStepExecutor {
       case CONFIGURED -> StepResults.done();
       case UNCONFIGURED -> StepResults.from(host.configureGlusterd());
     };
+  }
+
+  private StepResult installStorageCertificate(
+      HostStep.InstallStorageCertificate step, HostStatus status) {
+    if (!status.storageTlsOrNone().key().equals(Optional.of(step.key()))) {
+      return StepResults.stale("the node has another storage key");
+    }
+    return payload
+        .storage()
+        .map(issued -> StepResults.from(host.installStorageCertificates(issued, step.trusted())))
+        .orElseGet(() -> StepResults.retry("the step request did not include the certificates"));
   }
 }

@@ -40,7 +40,7 @@ public final class StepExecutor {
       JoinTokenSource tokens,
       StepPayload payload) {
     this.node = node;
-    this.host = new HostStepExecutor(host, payload.certificates());
+    this.host = new HostStepExecutor(host, payload);
     this.membership = new SwarmMembershipStepExecutor(docker, tokens);
     this.swarm = new SwarmStepExecutor(docker);
     this.networks = new NetworkStepExecutor(docker);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.cert.CertificateBundle;
+import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
@@ -47,6 +49,7 @@ public final class LinuxHost implements HostSystem {
   private final NftablesFirewall firewall;
   private final MacvlanHostInterfaces macvlan;
   private final GlusterdUnitConfigurer glusterd;
+  private final GlusterTlsConfigurer glusterTls;
   private final DockerGidConfigurer group;
   private final BrickDirectories bricks;
   private final MountController mounts;
@@ -71,6 +74,7 @@ public final class LinuxHost implements HostSystem {
     this.firewall = new NftablesFirewall(files, runner);
     this.macvlan = new MacvlanHostInterfaces(files, runner);
     this.glusterd = new GlusterdUnitConfigurer(files, runner);
+    this.glusterTls = new GlusterTlsConfigurer(files, runner, InstantSource.system());
     this.group = new DockerGidConfigurer(files, runner);
     this.bricks = new BrickDirectories(files, runner);
     this.mounts = new MountController(files, runner);
@@ -158,7 +162,8 @@ public final class LinuxHost implements HostSystem {
                 toFact(mounts::missingBootMounts),
                 ingress.observe(),
                 internalIngress.observe(),
-                Optional.of(macvlan.observe())));
+                Optional.of(macvlan.observe()),
+                Optional.of(glusterTls.observe())));
   }
 
   /** Returns the nodes in the hosts file. Cheap while the file is unchanged. */
@@ -229,6 +234,22 @@ public final class LinuxHost implements HostSystem {
   @Override
   public DaemonResult configureGlusterd() {
     return apply(glusterdFact, glusterd::configure);
+  }
+
+  @Override
+  public DaemonResult createStorageKey() {
+    return attempt(glusterTls::createKey);
+  }
+
+  @Override
+  public DaemonResult installStorageCertificates(
+      StorageCertificates certificates, SortedSet<String> trusted) {
+    return attempt(() -> glusterTls.install(certificates, trusted));
+  }
+
+  @Override
+  public DaemonResult setStorageTls(boolean enabled) {
+    return apply(glusterdFact, () -> glusterTls.setEnabled(enabled));
   }
 
   @Override

@@ -57,6 +57,7 @@ final class LedgerEntryRules {
       case LedgerEntry.SwarmCreated created -> check(step, created);
       case LedgerEntry.PeerCreated created -> check(step, created);
       case LedgerEntry.PeerReplaced replaced -> check(step, replaced);
+      case LedgerEntry.StorageKeyCreated _, LedgerEntry.StorageTlsChanged _ -> {} // StorageTlsRules
       case LedgerEntry.RangeAllocated allocated -> check(step, allocated);
       case LedgerEntry.VolumePending pending -> check(step, pending);
       case LedgerEntry.VolumeCreated created -> check(step, created);

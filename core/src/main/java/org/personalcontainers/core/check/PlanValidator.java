@@ -44,6 +44,7 @@ public final class PlanValidator {
   private void check(Step step) {
     new UnmanagedResourceRules(context, violations).check(step);
     new LedgerRules(context, violations).check(step);
+    new StorageTlsRules(context, violations).check(step);
     new ApprovalRules(context, violations).check(step);
     new JobRules(context, violations).check(step);
     new QuorumPreservationRules(context, violations).check(step);

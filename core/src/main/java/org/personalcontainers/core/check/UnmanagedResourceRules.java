@@ -75,6 +75,8 @@ final class UnmanagedResourceRules {
       case LedgerEntry.SwarmAbandoned abandoned -> requireNode(step, abandoned.to());
       case LedgerEntry.PeerCreated created -> requireNode(step, created.node());
       case LedgerEntry.PeerReplaced replaced -> requireNode(step, replaced.node());
+      case LedgerEntry.StorageKeyCreated created -> requireNode(step, created.node());
+      case LedgerEntry.StorageTlsChanged changed -> {}
       case LedgerEntry.RangeAllocated allocated -> {
         requireNode(step, allocated.node());
         requireNetwork(step, allocated.network());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.personalcontainers.core.cert.CertificateBundle;
+import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.ledger.Ledger;
@@ -59,10 +60,15 @@ public final class AgentProtocol {
     static final TypeCodec CODEC = new CodecFactory().of(CertificateBundle.class);
   }
 
+  private static final class Storage {
+    static final TypeCodec CODEC = new CodecFactory().of(StorageCertificates.class);
+  }
+
   private static final class Registries {
     static final TypeCodec CODEC = new CodecFactory().of(RegistryRequest.ApplyCredentials.class);
   }
 
+  private static final String STORAGE = "storage";
   private static final String REGISTRIES = "registries";
   private static final String TOKEN = "token";
   private static final String STACK = "stack";
@@ -106,6 +112,7 @@ public final class AgentProtocol {
     payload
         .certificates()
         .ifPresent(certificates -> fields.put(CERTIFICATES, Bundles.CODEC.write(certificates)));
+    payload.storage().ifPresent(storage -> fields.put(STORAGE, Storage.CODEC.write(storage)));
     if (!payload.registries().isEmpty()) {
       fields.put(
           REGISTRIES,
@@ -166,7 +173,9 @@ public final class AgentProtocol {
             optionalField(fields, REGISTRIES)
                 .map(all -> (RegistryRequest.ApplyCredentials) read(Registries.CODEC, all))
                 .map(RegistryRequest.ApplyCredentials::credentials)
-                .orElse(List.of()));
+                .orElse(List.of()),
+            optionalField(fields, STORAGE)
+                .map(storage -> (StorageCertificates) read(Storage.CODEC, storage)));
     return new StepEnvelope(request(fields.getOrDefault("request", new JsonValue.Null())), payload);
   }
 

@@ -3,6 +3,7 @@ package org.personalcontainers.core.json;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.cert.CertificateBundle;
+import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.image.RegistryCredential;
 
@@ -14,33 +15,43 @@ import org.personalcontainers.core.image.RegistryCredential;
  * @param stack the compose file for a deploy step
  * @param certificates the certificate bundle for an ingress node
  * @param registries the registry credentials for a deploy step
+ * @param storage the certificates for Gluster
  */
 public record StepPayload(
     Optional<SwarmJoinTokenMessage> token,
     Optional<RenderedStack> stack,
     Optional<CertificateBundle> certificates,
-    List<RegistryCredential> registries) {
+    List<RegistryCredential> registries,
+    Optional<StorageCertificates> storage) {
   public static final StepPayload NONE =
-      new StepPayload(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+      new StepPayload(
+          Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
   public StepPayload {
     registries = List.copyOf(registries);
   }
 
   public static StepPayload of(SwarmJoinTokenMessage token) {
-    return new StepPayload(Optional.of(token), Optional.empty(), Optional.empty(), List.of());
+    return new StepPayload(
+        Optional.of(token), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
   }
 
   public static StepPayload of(RenderedStack stack) {
-    return new StepPayload(Optional.empty(), Optional.of(stack), Optional.empty(), List.of());
+    return new StepPayload(
+        Optional.empty(), Optional.of(stack), Optional.empty(), List.of(), Optional.empty());
   }
 
   public static StepPayload of(CertificateBundle certificates) {
     return new StepPayload(
-        Optional.empty(), Optional.empty(), Optional.of(certificates), List.of());
+        Optional.empty(), Optional.empty(), Optional.of(certificates), List.of(), Optional.empty());
+  }
+
+  public static StepPayload of(StorageCertificates storage) {
+    return new StepPayload(
+        Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.of(storage));
   }
 
   public StepPayload withRegistries(List<RegistryCredential> credentials) {
-    return new StepPayload(token, stack, certificates, credentials);
+    return new StepPayload(token, stack, certificates, credentials, storage);
   }
 }

@@ -24,6 +24,8 @@ import org.personalcontainers.core.status.PeerId;
  * @param ranges each node's IP range in each macvlan network
  * @param removed the nodes that the operator has removed from the cluster; other nodes that are
  *     missing from the spec are left unchanged. Empty if there are none
+ * @param storageTls empty for an adopted cluster, or one that an earlier version created, until the
+ *     operator turns TLS on
  */
 public record Ledger(
     ClusterId cluster,
@@ -34,7 +36,8 @@ public record Ledger(
     SortedMap<VolumeName, VolumeRecord> volumes,
     SortedSet<ApprovalId> approvals,
     Optional<SortedSet<NodeName>> removed,
-    @StoredDefault("{\"all\":[]}") Operations operations) {
+    @StoredDefault("{\"all\":[]}") Operations operations,
+    Optional<StorageTlsRecord> storageTls) {
   public Ledger {
     peers = SortedCopies.copy(peers);
     ranges = SortedCopies.copy(ranges);
@@ -61,7 +64,8 @@ public record Ledger(
         volumes,
         approvals,
         Optional.empty(),
-        Operations.NONE);
+        Operations.NONE,
+        Optional.empty());
   }
 
   /** Returns the ledger of a new cluster. */
@@ -92,11 +96,40 @@ public record Ledger(
     return removed.filter(names -> names.contains(node)).isPresent();
   }
 
-  /** Records that the operator has removed the node from the cluster. */
+  /** Records that the operator has removed the node, which also ends its access to storage. */
   public Ledger withNodeRemoved(NodeName node) {
     TreeSet<NodeName> updated = new TreeSet<>(removed.orElseGet(TreeSet::new));
     updated.add(node);
-    return with(revision, updated);
+    Ledger next = with(revision, updated);
+    return storageTls.map(tls -> next.with(tls.withoutKey(node))).orElse(next);
+  }
+
+  public boolean usesStorageTls() {
+    return storageTls.filter(StorageTlsRecord::enabled).isPresent();
+  }
+
+  /** Returns the common name of the node's storage certificate, if its key is recorded. */
+  public Optional<String> storageName(NodeName node) {
+    return storageTls.flatMap(tls -> tls.commonName(cluster, node));
+  }
+
+  /** Returns the common names of all machines that can access the volumes with TLS. */
+  public SortedSet<String> storageNames() {
+    return storageTls.map(tls -> tls.commonNames(cluster)).orElseGet(TreeSet::new);
+  }
+
+  public Ledger with(StorageTlsRecord record) {
+    return new Ledger(
+        cluster,
+        revision,
+        swarm,
+        peers,
+        ranges,
+        volumes,
+        approvals,
+        removed,
+        operations,
+        Optional.of(record));
   }
 
   /**
@@ -128,7 +161,16 @@ public record Ledger(
                 ? withDirectoriesPending(node, local)
                 : record);
     return new Ledger(
-        cluster, revision, swarm, peers, ranges, updated, approvals, removed, operations);
+        cluster,
+        revision,
+        swarm,
+        peers,
+        ranges,
+        updated,
+        approvals,
+        removed,
+        operations,
+        storageTls);
   }
 
   private static VolumeRecord withDirectoriesPending(NodeName node, VolumeRecord.Local local) {
@@ -148,25 +190,53 @@ public record Ledger(
         volumes,
         approvals,
         Optional.of(newRemoved),
-        operations);
+        operations,
+        storageTls);
   }
 
   Ledger with(SwarmRecord record) {
     return new Ledger(
-        cluster, revision, record, peers, ranges, volumes, approvals, removed, operations);
+        cluster,
+        revision,
+        record,
+        peers,
+        ranges,
+        volumes,
+        approvals,
+        removed,
+        operations,
+        storageTls);
   }
 
   Ledger with(NodeName node, PeerId id) {
     TreeMap<NodeName, PeerId> updated = new TreeMap<>(peers);
     updated.put(node, id);
     return new Ledger(
-        cluster, revision, swarm, updated, ranges, volumes, approvals, removed, operations);
+        cluster,
+        revision,
+        swarm,
+        updated,
+        ranges,
+        volumes,
+        approvals,
+        removed,
+        operations,
+        storageTls);
   }
 
   Ledger withoutPeer(NodeName node) {
     SortedMap<NodeName, PeerId> updated = SortedCopies.without(peers, node);
     return new Ledger(
-        cluster, revision, swarm, updated, ranges, volumes, approvals, removed, operations);
+        cluster,
+        revision,
+        swarm,
+        updated,
+        ranges,
+        volumes,
+        approvals,
+        removed,
+        operations,
+        storageTls);
   }
 
   /** Returns whether a Gluster volume has a brick on the node, or is about to get one. */
@@ -188,19 +258,37 @@ public record Ledger(
     TreeMap<NetworkName, SortedMap<NodeName, Subnet>> updated = new TreeMap<>(ranges);
     updated.put(network, SortedCopies.copy(inner));
     return new Ledger(
-        cluster, revision, swarm, peers, updated, volumes, approvals, removed, operations);
+        cluster,
+        revision,
+        swarm,
+        peers,
+        updated,
+        volumes,
+        approvals,
+        removed,
+        operations,
+        storageTls);
   }
 
   Ledger with(VolumeName volume, VolumeRecord record) {
     TreeMap<VolumeName, VolumeRecord> updated = new TreeMap<>(volumes);
     updated.put(volume, record);
     return new Ledger(
-        cluster, revision, swarm, peers, ranges, updated, approvals, removed, operations);
+        cluster,
+        revision,
+        swarm,
+        peers,
+        ranges,
+        updated,
+        approvals,
+        removed,
+        operations,
+        storageTls);
   }
 
   public Ledger with(Operations updated) {
     return new Ledger(
-        cluster, revision, swarm, peers, ranges, volumes, approvals, removed, updated);
+        cluster, revision, swarm, peers, ranges, volumes, approvals, removed, updated, storageTls);
   }
 
   /** Adds the operator's approval of one step. */
@@ -222,6 +310,15 @@ public record Ledger(
 
   private Ledger withApprovals(SortedSet<ApprovalId> newApprovals) {
     return new Ledger(
-        cluster, revision, swarm, peers, ranges, volumes, newApprovals, removed, operations);
+        cluster,
+        revision,
+        swarm,
+        peers,
+        ranges,
+        volumes,
+        newApprovals,
+        removed,
+        operations,
+        storageTls);
   }
 }

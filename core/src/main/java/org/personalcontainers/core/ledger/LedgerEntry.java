@@ -47,6 +47,11 @@ public sealed interface LedgerEntry {
    */
   record PeerReplaced(NodeName node, PeerId lost, PeerId replacement) implements LedgerEntry {}
 
+  /** Trusts the node's storage key, instead of any earlier one. */
+  record StorageKeyCreated(NodeName node, String key) implements LedgerEntry {}
+
+  record StorageTlsChanged(boolean enabled) implements LedgerEntry {}
+
   record RangeAllocated(NetworkName network, NodeName node, Subnet range) implements LedgerEntry {}
 
   /** Written again, with new brick numbers, after a failed attempt. */

@@ -34,6 +34,12 @@ public final class LedgerWriter {
       case LedgerEntry.SwarmCreated created -> recordSwarmCreated(ledger, created);
       case LedgerEntry.PeerCreated created -> recordPeer(ledger, created);
       case LedgerEntry.PeerReplaced replaced -> replacePeer(ledger, replaced);
+      case LedgerEntry.StorageKeyCreated(var node, var key) ->
+          ledger.isRemoved(node)
+              ? rejected(node + " was removed")
+              : written(ledger.with(storageTls(ledger).withKey(node, key)));
+      case LedgerEntry.StorageTlsChanged(boolean enabled) ->
+          written(ledger.with(new StorageTlsRecord(enabled, storageTls(ledger).keys())));
       case LedgerEntry.RangeAllocated allocated -> allocateRange(ledger, allocated);
       case LedgerEntry.VolumePending pending -> recordVolumePending(ledger, pending);
       case LedgerEntry.VolumeCreated created -> recordVolumeCreated(ledger, created);
@@ -120,6 +126,10 @@ public final class LedgerWriter {
                 + " is not recorded as peer "
                 + entry.lost()
                 + ", or another node has the new UUID");
+  }
+
+  private static StorageTlsRecord storageTls(Ledger ledger) {
+    return ledger.storageTls().orElse(StorageTlsRecord.of(false));
   }
 
   private static Outcome allocateRange(Ledger ledger, LedgerEntry.RangeAllocated entry) {

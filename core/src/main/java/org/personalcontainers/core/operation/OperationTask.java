@@ -33,6 +33,31 @@ public sealed interface OperationTask {
     return false;
   }
 
+  /** Turns TLS on or off for all of Gluster. It cannot be canceled, only switched back. */
+  record SwitchStorageTls(boolean enabled) implements OperationTask {
+    @Override
+    public String description() {
+      return "turn storage TLS "
+          + (enabled ? "on" : "off")
+          + " (the services that use a replicated volume stop for about a minute)";
+    }
+
+    @Override
+    public Optional<VolumeName> volume() {
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean cancelable() {
+      return false;
+    }
+
+    @Override
+    public boolean needsApproval() {
+      return true;
+    }
+  }
+
   /** Deletes a volume that is no longer in the spec, with all its data. */
   record DeleteVolume(VolumeName name) implements OperationTask {
     @Override

@@ -23,6 +23,7 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
@@ -180,6 +181,13 @@ public final class PlanningInput {
 
   public Optional<NodeStatus> status(NodeName node) {
     return Optional.ofNullable(statuses.get(node));
+  }
+
+  /** Returns the node's TLS configuration for Gluster, if it is known. */
+  public Optional<StorageTlsStatus> storageTls(NodeName node) {
+    return status(node)
+        .flatMap(status -> status.host().ifKnown())
+        .map(HostStatus::storageTlsOrNone);
   }
 
   public Optional<SwarmView> swarm() {

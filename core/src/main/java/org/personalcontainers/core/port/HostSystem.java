@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.cert.CertificateBundle;
+import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
@@ -61,6 +62,23 @@ public interface HostSystem {
   DaemonResult writeMacvlanRoutes(List<MacvlanRoute> routes);
 
   DaemonResult configureGlusterd();
+
+  /** Creates the key for Gluster's TLS. Rejected if the node has one that no agent created. */
+  DaemonResult createStorageKey();
+
+  /**
+   * Installs the certificates for Gluster's TLS.
+   *
+   * @param trusted the common names that the CA certificate permits
+   */
+  DaemonResult installStorageCertificates(
+      StorageCertificates certificates, SortedSet<String> trusted);
+
+  /**
+   * Turns Gluster's management TLS on or off. Kills the bricks and mount clients, and restarts
+   * glusterd if it runs.
+   */
+  DaemonResult setStorageTls(boolean enabled);
 
   /**
    * Installs the bundle for the ingress and removes the previous one. Certificates persist across

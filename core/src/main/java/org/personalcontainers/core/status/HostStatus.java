@@ -5,6 +5,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
@@ -26,6 +27,7 @@ import org.personalcontainers.core.spec.Subnet;
  * @param internalIngress empty if the agent is not configured to forward the internal entry point
  * @param macvlanRoutes the destinations of the routes to macvlan containers; empty if the agent
  *     does not report them
+ * @param storageTls empty if TLS was never set up for Gluster
  */
 public record HostStatus(
     SortedMap<NodeName, IpAddress> hosts,
@@ -35,12 +37,18 @@ public record HostStatus(
     Fact<SortedSet<HostPath>> unmounted,
     Optional<ContentHash> certificates,
     Optional<InternalIngressStatus> internalIngress,
-    Optional<SortedSet<Subnet>> macvlanRoutes) {
+    Optional<SortedSet<Subnet>> macvlanRoutes,
+    Optional<StorageTlsStatus> storageTls) {
   public HostStatus {
     hosts = SortedCopies.copy(hosts);
     firewall = firewall.map(SortedCopies::copy);
     unmounted = unmounted.map(SortedCopies::copy);
     macvlanRoutes = macvlanRoutes.map(SortedCopies::copy);
+    storageTls = storageTls.filter(tls -> !tls.equals(StorageTlsStatus.NONE));
+  }
+
+  public StorageTlsStatus storageTlsOrNone() {
+    return storageTls.orElse(StorageTlsStatus.NONE);
   }
 
   /** Returns the mount point of the unmounted disk that the path is on, if any. */
@@ -70,6 +78,7 @@ public record HostStatus(
             Fact.known(new TreeSet<>()),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -88,6 +97,7 @@ public record HostStatus(
     private Optional<ContentHash> certificates;
     private Optional<InternalIngressStatus> internalIngress;
     private Optional<SortedSet<Subnet>> macvlanRoutes;
+    private StorageTlsStatus storageTls;
 
     private Builder(HostStatus from) {
       hosts = from.hosts;
@@ -98,6 +108,7 @@ public record HostStatus(
       certificates = from.certificates;
       internalIngress = from.internalIngress;
       macvlanRoutes = from.macvlanRoutes;
+      storageTls = from.storageTlsOrNone();
     }
 
     public Builder hosts(SortedMap<NodeName, IpAddress> value) {
@@ -140,6 +151,11 @@ public record HostStatus(
       return this;
     }
 
+    public Builder storageTls(UnaryOperator<StorageTlsStatus> change) {
+      storageTls = change.apply(storageTls);
+      return this;
+    }
+
     public HostStatus build() {
       return new HostStatus(
           hosts,
@@ -149,7 +165,8 @@ public record HostStatus(
           unmounted,
           certificates,
           internalIngress,
-          macvlanRoutes);
+          macvlanRoutes,
+          Optional.of(storageTls));
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.step;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
+import org.personalcontainers.core.status.StorageTlsStatus;
 
 /** Steps that change a node's operating system. */
 public sealed interface HostStep extends NodeStep {
@@ -225,6 +227,78 @@ public sealed interface HostStep extends NodeStep {
     @Override
     public void predict(PredictedState state) {
       state.updateHost(node, host -> host.dockerGid(Optional.of(gid)));
+    }
+  }
+
+  /** Creates the private key with which the node authenticates to Gluster. It stays on the node. */
+  record CreateStorageKey(NodeName node) implements HostStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.of(StepLock.Kind.STORAGE_CERTIFICATE));
+    }
+
+    @Override
+    public String action() {
+      return "create a key for storage TLS";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(
+          node, host -> host.storageTls(tls -> tls.withKey("(new key of " + node + ")")));
+    }
+  }
+
+  /**
+   * Installs a new certificate for the node's storage key. The leader signs it when it sends the
+   * step. Gluster reads the files for each new connection, so nothing restarts.
+   *
+   * @param name the common name of the certificate
+   * @param trusted the common names that the node accepts from other machines
+   */
+  record InstallStorageCertificate(
+      NodeName node, String key, String name, SortedSet<String> trusted) implements HostStep {
+    public InstallStorageCertificate {
+      trusted = SortedCopies.copy(trusted);
+    }
+
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.of(StepLock.Kind.STORAGE_CERTIFICATE));
+    }
+
+    @Override
+    public String action() {
+      return "install a storage certificate and trust " + StepText.nodes(trusted.size());
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      var installed = new StorageTlsStatus.Certificate(name, trusted, Instant.MAX, false);
+      state.updateHost(node, host -> host.storageTls(tls -> tls.withCertificate(installed)));
+    }
+  }
+
+  /**
+   * Turns TLS for Gluster's management connections on or off, and restarts all Gluster processes of
+   * the node. It is planned only for a node that differs from the cluster's setting, and that
+   * therefore cannot use the volumes.
+   */
+  record SetStorageTls(NodeName node, boolean enabled) implements HostStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.of(StepLock.Kind.GLUSTERD));
+    }
+
+    @Override
+    public String action() {
+      return "restart Gluster " + (enabled ? "with" : "without") + " TLS";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(
+          node, host -> host.storageTls(tls -> tls.withMode(StorageTlsStatus.Mode.of(enabled))));
     }
   }
 }

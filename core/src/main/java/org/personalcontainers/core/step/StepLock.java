@@ -34,6 +34,8 @@ public record StepLock(Kind kind, String subject) {
     SWARM_SETTINGS(Scope.CLUSTER),
     /** A node's Gluster daemon. */
     GLUSTERD(Scope.NODE),
+    /** A node's key and certificates for Gluster. */
+    STORAGE_CERTIFICATE(Scope.NODE),
     /** The Gluster pool, which supports only one transaction at a time. */
     POOL(Scope.CLUSTER),
     BRICKS(Scope.NODE),

@@ -31,6 +31,7 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.SwarmPending pending -> Impact.SAFE;
       case LedgerEntry.SwarmCreated created -> Impact.SAFE;
       case LedgerEntry.PeerCreated created -> Impact.SAFE;
+      case LedgerEntry.StorageKeyCreated _, LedgerEntry.StorageTlsChanged _ -> Impact.SAFE;
       case LedgerEntry.RangeAllocated allocated -> Impact.SAFE;
       case LedgerEntry.VolumePending pending -> Impact.SAFE;
       case LedgerEntry.VolumeCreated created -> Impact.SAFE;
@@ -77,6 +78,9 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.PeerCreated(var node, var id) -> "Gluster peer UUID " + id + " for " + node;
       case LedgerEntry.PeerReplaced(var node, var lost, var replacement) ->
           "Gluster peer UUID " + replacement + " for " + node + ", replacing " + lost;
+      case LedgerEntry.StorageKeyCreated created -> "the storage key of " + created.node();
+      case LedgerEntry.StorageTlsChanged(boolean enabled) ->
+          "that storage TLS is " + (enabled ? "on" : "off");
       case LedgerEntry.RangeAllocated(var network, var node, var range) ->
           "IP range " + range + " of network " + network + " for " + node;
       case LedgerEntry.VolumePending(var volume, var bricks) ->

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.agent.status.SequentialStatusCollector;
+import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.spec.NodeName;
@@ -14,6 +16,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.lab.sim.world.DiskSnapshot;
@@ -53,25 +56,35 @@ final class WorldAdapter {
         new SequentialStatusCollector(
             node.name(), machine.docker(), machine.gluster(), machine.host());
     observers.put(node.name(), observer);
-    StepExecutor executor =
-        new StepExecutor(
-            node.name(),
-            machine.docker(),
-            machine.gluster(),
-            machine.host(),
-            (via, swarm, role) -> token(node.name(), via, swarm, role),
-            StepPayload.NONE);
+    Function<StepPayload, StepExecutor> executor =
+        payload ->
+            new StepExecutor(
+                node.name(),
+                machine.docker(),
+                machine.gluster(),
+                machine.host(),
+                (via, swarm, role) -> token(node.name(), via, swarm, role),
+                payload);
     return new MachineExecutor(node.name(), observer, executor, machine);
+  }
+
+  private static StepPayload payload(NodeStep step) {
+    return step instanceof HostStep.InstallStorageCertificate install
+        ? StepPayload.of(new StorageCertificates(install.name(), ""))
+        : StepPayload.NONE;
   }
 
   private final class MachineExecutor implements NodeExecutor {
     private final NodeName name;
     private final SequentialStatusCollector observer;
-    private final StepExecutor executor;
+    private final Function<StepPayload, StepExecutor> executor;
     private final Machine machine;
 
     MachineExecutor(
-        NodeName name, SequentialStatusCollector observer, StepExecutor executor, Machine machine) {
+        NodeName name,
+        SequentialStatusCollector observer,
+        Function<StepPayload, StepExecutor> executor,
+        Machine machine) {
       this.name = name;
       this.observer = observer;
       this.executor = executor;
@@ -87,7 +100,7 @@ final class WorldAdapter {
     public StepResult execute(NodeStep step) {
       context.power().enterStep(name);
       try {
-        return executor.execute(step);
+        return executor.apply(payload(step)).execute(step);
       } finally {
         context.power().exitStep();
       }

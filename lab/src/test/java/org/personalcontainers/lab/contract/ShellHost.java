@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.core.cert.CertificateBundle;
+import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
@@ -199,5 +200,21 @@ final class ShellHost implements HostSystem {
 
   private static UnsupportedOperationException unsupported() {
     return new UnsupportedOperationException("not needed by the Gluster contract");
+  }
+
+  @Override
+  public DaemonResult createStorageKey() {
+    throw unsupported();
+  }
+
+  @Override
+  public DaemonResult installStorageCertificates(
+      StorageCertificates certificates, SortedSet<String> trusted) {
+    throw unsupported();
+  }
+
+  @Override
+  public DaemonResult setStorageTls(boolean enabled) {
+    throw unsupported();
   }
 }

@@ -19,6 +19,7 @@ import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.ledger.StorageTlsRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -190,7 +191,7 @@ record BootstrapProposal(
    * the swarm manager. If that node is already in a swarm, the planner chooses another.
    */
   Ledger ledger(ClusterId id) {
-    Ledger empty = Ledger.empty(id);
+    Ledger empty = Ledger.empty(id).with(StorageTlsRecord.of(spec.storage().tls().orElse(false)));
     boolean isOutsideSwarm =
         parseObservation(candidates.require(candidates.self()).observation())
                 instanceof Observation.Reachable(var status, var jobs)

@@ -9,6 +9,7 @@ import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.gluster.plan.GlusterPlanner;
 import org.personalcontainers.gluster.plan.LocalVolumePlanner;
+import org.personalcontainers.gluster.plan.StorageTlsPlanner;
 
 /**
  * Compares the spec with the observed state and returns the steps that can run now, and the reason
@@ -18,6 +19,8 @@ import org.personalcontainers.gluster.plan.LocalVolumePlanner;
 public final class Planner {
   private final List<ResourcePlanner> planners =
       List.of(
+          // First, so that a glusterd that is not running yet starts only once.
+          new StorageTlsPlanner(),
           new HostPlanner(),
           new JobCleanupPlanner(),
           new DockerGidPlanner(),

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.server;
 
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.agents.FenceSigner;
 import org.personalcontainers.manager.agents.HttpAgentGateway;
 import org.personalcontainers.manager.certificates.CertificateRepository;
+import org.personalcontainers.manager.certificates.StorageCertificateIssuer;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.reconciler.CommitResult;
@@ -58,13 +60,14 @@ public final class ReconcilerRuntime implements AutoCloseable {
       Consumer<String> log) {
     this.loop = new ReconcilerThread(failure -> handleFailure(failure, log));
     RaftStateStore stateStore = new RaftStateStore(store, THREADS, loop);
+    StorageCertificateIssuer issuer = new StorageCertificateIssuer(store, InstantSource.system());
     this.agents =
         new HttpAgentGateway(
             () -> specNodes(stateStore),
             () -> RevocationList.of(store.all(), store.members().keySet()),
             new FenceSigner(() -> ClusterCaRecords.clusterCa(store.all())),
             connector,
-            step -> resolvePayload(store, step),
+            step -> resolvePayload(store, issuer, step),
             loop,
             loop,
             THREADS,
@@ -76,7 +79,8 @@ public final class ReconcilerRuntime implements AutoCloseable {
     reconciler.watchRaftRole(store, loop);
   }
 
-  private static Optional<StepPayload> resolvePayload(DocumentStore store, NodeStep step) {
+  private static Optional<StepPayload> resolvePayload(
+      DocumentStore store, StorageCertificateIssuer issuer, NodeStep step) {
     return switch (step) {
       case SwarmStep.DeployStack deploy ->
           new StackRepository(store.all())
@@ -87,6 +91,7 @@ public final class ReconcilerRuntime implements AutoCloseable {
           Optional.of(new CertificateRepository(store.all()).bundle())
               .filter(bundle -> bundle.content().equals(install.content()))
               .map(StepPayload::of);
+      case HostStep.InstallStorageCertificate install -> issuer.issue(install).map(StepPayload::of);
       case HostStep other -> Optional.of(StepPayload.NONE);
       case SwarmStep other -> Optional.of(StepPayload.NONE);
       case StorageStep other -> Optional.of(StepPayload.NONE);

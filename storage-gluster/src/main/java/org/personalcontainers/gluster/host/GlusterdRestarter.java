@@ -51,7 +51,8 @@ final class GlusterdRestarter {
   DaemonResult resetState(Supplier<DaemonResult> verify) {
     List<String> find = new ArrayList<>(List.of("find", STATE_DIRECTORY, "-mindepth", "1"));
     find.addAll(List.of("-maxdepth", "1"));
-    for (String retained : List.of("glusterd.info", "hooks", "groups", "unreadable")) {
+    for (String retained :
+        List.of("glusterd.info", "hooks", "groups", "unreadable", "secure-access")) {
       find.addAll(List.of("!", "-name", retained));
     }
     find.addAll(List.of("-exec", "rm", "-rf", "{}", "+"));

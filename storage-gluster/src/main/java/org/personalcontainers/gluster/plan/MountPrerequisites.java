@@ -27,6 +27,7 @@ record MountPrerequisites(VolumeContext context, List<NodeName> servers) {
         .filter(_ -> context.input().member(status.node()).isEmpty())
         .flatMap(host -> missingHostSetup(status.node(), host))
         .or(() -> accessDenied(status.node()))
+        .or(() -> certificateDenied(status.node()))
         .map(Reason.Prerequisite::new);
   }
 
@@ -54,6 +55,13 @@ record MountPrerequisites(VolumeContext context, List<NodeName> servers) {
     return Optional.ofNullable(context.input().spec().nodes().get(node))
         .filter(this::isDenied)
         .map(_ -> node + " to be added to the volume's auth.allow option");
+  }
+
+  private Optional<String> certificateDenied(NodeName node) {
+    return context
+        .observed()
+        .filter(volume -> VolumeOptions.deniesCertificate(volume, context.input().ledger(), node))
+        .map(_ -> node + " to be added to the volume's auth.ssl-allow option");
   }
 
   private boolean isDenied(NodeSpec node) {

@@ -1,11 +1,15 @@
 package org.personalcontainers.gluster.plan;
 
+import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.GlusterVolume;
 
@@ -16,6 +20,9 @@ import org.personalcontainers.core.status.GlusterVolume;
 final class VolumeOptions {
   /** Without this option, any host on the LAN can mount the volume. */
   private static final String AUTH_ALLOW = "auth.allow";
+
+  /** Bricks also close the connections of a name that is removed from this option. */
+  private static final String SSL_ALLOW = "auth.ssl-allow";
 
   /** The operator may have set names or patterns, which only Gluster can evaluate. */
   private static final Pattern PLAIN_ADDRESSES = Pattern.compile("[0-9.,]+");
@@ -31,7 +38,30 @@ final class VolumeOptions {
     options.put("network.ping-timeout", "5");
     // Writing to a single remaining brick would cause split-brain.
     options.put("cluster.quorum-type", "auto");
+    if (input.ledger().usesStorageTls()) {
+      options.putAll(tls(input, true));
+    }
     return SortedCopies.copy(options);
+  }
+
+  /**
+   * Returns the options that turn TLS on or off. Bricks read the first two only when they start.
+   */
+  static SortedMap<String, String> tls(PlanningInput input, boolean enabled) {
+    TreeMap<String, String> options = new TreeMap<>();
+    options.put("client.ssl", enabled ? "on" : "off");
+    options.put("server.ssl", enabled ? "on" : "off");
+    SortedSet<String> names = input.ledger().storageNames();
+    if (enabled && !names.isEmpty()) {
+      options.put(SSL_ALLOW, String.join(",", names));
+    }
+    return options;
+  }
+
+  /** Returns true if the volume requires TLS and does not accept the node's certificate yet. */
+  static boolean deniesCertificate(GlusterVolume volume, Ledger ledger, NodeName node) {
+    List<String> allowed = List.of(volume.options().getOrDefault(SSL_ALLOW, "").split(","));
+    return ledger.usesStorageTls() && ledger.storageName(node).filter(allowed::contains).isEmpty();
   }
 
   /**

@@ -51,8 +51,8 @@ final class DerEncoder {
     return tagged(0x80 | number, content);
   }
 
-  /** Encodes a value as [number] EXPLICIT. */
-  static byte[] explicit(int number, byte[] value) {
+  /** Encodes a value as [number] EXPLICIT, or the elements of a sequence as [number] IMPLICIT. */
+  static byte[] explicit(int number, byte[]... value) {
     return tagged(0xa0 | number, value);
   }
 

@@ -44,17 +44,30 @@ final class X509Certificates {
   }
 
   static X509Certificate createCa(CertificateSubject subject, KeyPair key) {
-    return create(
-        subject,
-        key.getPublic(),
-        NO_EXPIRY,
-        new Issuer(subject, key.getPublic(), key.getPrivate()),
-        List.of(
-            critical(
-                "2.5.29.19",
-                DerEncoder.sequence(DerEncoder.booleanTrue(), DerEncoder.integer(BigInteger.ZERO))),
-            critical("2.5.29.15", DerEncoder.bits(2, KEY_CERT_SIGN)),
-            extension("2.5.29.14", DerEncoder.octets(keyId(key.getPublic())))));
+    return createCa(subject, key, List.of());
+  }
+
+  /**
+   * Creates a CA certificate. If subjects are given, it is valid only for those (name constraints).
+   */
+  static X509Certificate createCa(
+      CertificateSubject subject, KeyPair key, List<CertificateSubject> permitted) {
+    List<byte[]> extensions = new ArrayList<>();
+    extensions.add(
+        critical(
+            "2.5.29.19",
+            DerEncoder.sequence(DerEncoder.booleanTrue(), DerEncoder.integer(BigInteger.ZERO))));
+    extensions.add(critical("2.5.29.15", DerEncoder.bits(2, KEY_CERT_SIGN)));
+    extensions.add(extension("2.5.29.14", DerEncoder.octets(keyId(key.getPublic()))));
+    if (!permitted.isEmpty()) {
+      byte[][] subtrees =
+          permitted.stream()
+              .map(name -> DerEncoder.sequence(DerEncoder.explicit(4, name.der())))
+              .toArray(byte[][]::new);
+      extensions.add(critical("2.5.29.30", DerEncoder.sequence(DerEncoder.explicit(0, subtrees))));
+    }
+    Issuer issuer = new Issuer(subject, key.getPublic(), key.getPrivate());
+    return create(subject, key.getPublic(), NO_EXPIRY, issuer, extensions);
   }
 
   static X509Certificate createMember(

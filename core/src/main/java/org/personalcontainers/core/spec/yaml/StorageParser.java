@@ -25,6 +25,8 @@ final class StorageParser {
 
   private static final SpecKey<Driver> DRIVER =
       KEYS.key("driver", ScalarTypes.oneOf(Driver.values()), StorageSpec::driver);
+  private static final SpecKey<Boolean> TLS =
+      KEYS.optionalKey("tls", ScalarTypes.bool(), StorageSpec::tls);
   private static final String VOLUMES =
       KEYS.collection("volumes", VolumeParser.KEYS.byName(), StorageSpec::volumes);
 
@@ -42,6 +44,7 @@ final class StorageParser {
   Optional<StorageSpec> parse(MappingReader storage) {
     Optional<Driver> driver = driver(storage);
     driver.filter(Driver.GLUSTER::equals).ifPresent(_ -> rejectIpv6());
+    Optional<Boolean> tls = storage.read(TLS);
     VolumeParser volumeParser = new VolumeParser(context, nodes, driver);
     Optional<YamlNode.Mapping> mapping =
         storage.mapping(VOLUMES, "volumes: {docker: {mount: /opt/docker}}");
@@ -56,7 +59,7 @@ final class StorageParser {
       new VolumePathValidator(context).validate(parsed);
     }
     return context.isEmpty() && driver.isPresent()
-        ? Optional.of(new StorageSpec(driver.get(), specs(parsed)))
+        ? Optional.of(new StorageSpec(driver.get(), specs(parsed), tls))
         : Optional.empty();
   }
 

@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
+import org.personalcontainers.core.status.StorageTlsStatus;
 
 /** The contents of a machine's two disks. */
 final class Disks {
@@ -23,6 +24,7 @@ final class Disks {
   Optional<SortedSet<IpAddress>> firewall = Optional.empty();
   HostStatus.GlusterdUnit glusterdUnit = HostStatus.GlusterdUnit.UNCONFIGURED;
   GroupId dockerGid;
+  StorageTlsStatus storageTls = StorageTlsStatus.NONE;
 
   /**
    * The hash of the installed bundle. The in-memory part of the bundle is reloaded from disk after
@@ -63,6 +65,7 @@ final class Disks {
     copy.swarmState = swarmState;
     copy.ranges = ranges;
     copy.units = units;
+    copy.storageTls = storageTls;
     copy.gluster = gluster;
     copy.jobResults = jobResults;
     copy.bricks = bricks;

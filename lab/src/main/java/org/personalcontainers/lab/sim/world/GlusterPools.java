@@ -78,7 +78,7 @@ final class GlusterPools {
             && other.glusterd().isUp()
             && !other.glusterd().hasInterruptedHandshake()
             && !machine.glusterd().hasInterruptedHandshake()
-            && world.connected(machine, other)
+            && world.glusterConnected(machine, other)
             && other.resolve(machine.name()) == machine;
     return reachable ? other : null;
   }

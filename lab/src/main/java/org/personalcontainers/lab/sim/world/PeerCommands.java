@@ -34,7 +34,7 @@ final class PeerCommands {
       machine.addElapsed(DNS_TIMEOUT);
       return notConnected();
     }
-    if (!world.connected(machine, other)
+    if (!world.glusterConnected(machine, other)
         || !other.glusterd().isUp()
         || other.glusterd().hasInterruptedHandshake()) {
       machine.addElapsed(CONNECT_TIMEOUT);

@@ -47,6 +47,15 @@ final class SimMounts {
     }
   }
 
+  void crashClients() {
+    mounted.forEach(
+        (point, unit) -> {
+          if (unit.source() instanceof MountStatus.Source.Volume) {
+            dead.add(point);
+          }
+        });
+  }
+
   void slowDown(HostPath point, long millis) {
     slow.add(point);
     machine.later(
@@ -138,7 +147,7 @@ final class SimMounts {
   private Optional<Definition> definition(VolumeName name, List<NodeName> servers) {
     for (NodeName server : servers) {
       Machine host = machine.resolve(server);
-      if (host != null && host.glusterd().isUp() && world.connected(machine, host)) {
+      if (host != null && host.glusterd().isUp() && world.glusterConnected(machine, host)) {
         Definition definition = host.disks().gluster.volumes().get(name);
         if (definition != null
             && definition.state() == GlusterVolume.State.STARTED

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.sim.world;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,7 +8,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.personalcontainers.core.cert.CertificateBundle;
+import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
@@ -31,10 +34,12 @@ import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MachineStatus.DiskUsage;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.MacvlanRoute;
 
 /** The host port of a simulated machine. */
 final class SimulatedHost implements HostSystem {
+  private final World world;
   private final Machine machine;
   private final MachineStatus healthy;
   private final SimMounts mounts;
@@ -45,6 +50,7 @@ final class SimulatedHost implements HostSystem {
   private SortedSet<Subnet> macvlanRoutes = new TreeSet<>();
 
   SimulatedHost(World world, Machine machine, SimMounts mounts) {
+    this.world = world;
     this.machine = machine;
     this.mounts = mounts;
     this.jobs = new SimJobs(world, machine);
@@ -93,7 +99,8 @@ final class SimulatedHost implements HostSystem {
         Fact.known(machine.brickDisk().unmounted()),
         disks.certificateBundle,
         disks.internalIngress.map(InternalIngressStatus::idle),
-        Optional.of(macvlanRoutes));
+        Optional.of(macvlanRoutes),
+        Optional.of(disks.storageTls));
   }
 
   /**
@@ -185,6 +192,43 @@ final class SimulatedHost implements HostSystem {
           machine.disks().glusterdUnit = HostStatus.GlusterdUnit.CONFIGURED;
           machine.glusterd().restart();
         });
+  }
+
+  @Override
+  public DaemonResult createStorageKey() {
+    return machine.disks().storageTls.key().isPresent()
+        ? new DaemonResult.Done()
+        : writeStorageTls(
+            "storage key", tls -> tls.withKey(world.nextId("key-of-" + machine.name())));
+  }
+
+  /** A simulated certificate consists of its common name. */
+  @Override
+  public DaemonResult installStorageCertificates(
+      StorageCertificates certificates, SortedSet<String> trusted) {
+    var installed =
+        new StorageTlsStatus.Certificate(certificates.node(), trusted, Instant.MAX, false);
+    return writeStorageTls("storage certificate", tls -> tls.withCertificate(installed));
+  }
+
+  @Override
+  public DaemonResult setStorageTls(boolean enabled) {
+    return writeStorageTls(
+        "storage TLS",
+        tls -> {
+          boolean wasUp = machine.glusterd().isUp();
+          machine.glusterd().killBricks();
+          mounts.crashClients();
+          if (wasUp) {
+            machine.glusterd().restart();
+          }
+          return tls.withMode(StorageTlsStatus.Mode.of(enabled));
+        });
+  }
+
+  private DaemonResult writeStorageTls(String description, UnaryOperator<StorageTlsStatus> change) {
+    return write(
+        description, () -> machine.disks().storageTls = change.apply(machine.disks().storageTls));
   }
 
   @Override

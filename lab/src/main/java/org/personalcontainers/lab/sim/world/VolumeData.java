@@ -155,7 +155,7 @@ final class VolumeData {
     List<LiveBrick> live = new ArrayList<>();
     for (BrickEntry brickEntry : definition.bricks()) {
       Machine host = client.resolve(brickEntry.location().node());
-      if (host != null && world.connected(client, host)) {
+      if (host != null && world.glusterConnected(client, host)) {
         serving(host, name, brickEntry, definition.id())
             .ifPresent(directory -> live.add(new LiveBrick(brickEntry, host, directory)));
       }

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.status.VolumeId;
 
 /** All simulated machines, the network between them and the clock. Not thread-safe. */
@@ -113,6 +114,22 @@ public final class World {
                 || !partitions.contains(Link.between(one.name(), other.name())))
             && one.firewallAllows(other.address())
             && other.firewallAllows(one.address());
+  }
+
+  /** Returns whether the Gluster processes of two machines can connect and accept each other. */
+  boolean glusterConnected(Machine one, Machine other) {
+    StorageTlsStatus first = one.disks().storageTls;
+    StorageTlsStatus second = other.disks().storageTls;
+    return connected(one, other)
+        && first.mode() == second.mode()
+        && (first.mode() == StorageTlsStatus.Mode.OFF
+            || (trusts(first, second) && trusts(second, first)));
+  }
+
+  private static boolean trusts(StorageTlsStatus one, StorageTlsStatus other) {
+    return one.certificate()
+        .flatMap(own -> other.certificate().filter(it -> own.trusted().contains(it.name())))
+        .isPresent();
   }
 
   Collection<Machine> all() {

@@ -72,6 +72,9 @@ class StepPreconditionsTest {
         new HostStep.RemoveFirewall(pi(1)),
         new HostStep.WriteMacvlanRoutes(pi(1), List.of()),
         new HostStep.ConfigureGlusterd(pi(1)),
+        new HostStep.CreateStorageKey(pi(1)),
+        new HostStep.InstallStorageCertificate(pi(1), "another-key", "pi1", new TreeSet<>()),
+        new HostStep.SetStorageTls(pi(1), true),
         new HostStep.ConfigureInternalIngress(pi(1), Optional.empty()),
         new HostStep.InstallCertificates(pi(1), ContentHash.of(new byte[0])),
         new HostStep.SetDockerGid(pi(1), new GroupId(4242)));
