@@ -17,6 +17,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.context.ContextCommands;
 import org.personalcontainers.cli.network.NetworkCommands;
 import org.personalcontainers.cli.node.NodeCommands;
+import org.personalcontainers.cli.operation.OperationCommands;
 import org.personalcontainers.cli.registry.RegistryCommands;
 import org.personalcontainers.cli.secret.SecretCommands;
 import org.personalcontainers.cli.stack.StackCommands;
@@ -44,6 +45,7 @@ final class CommandDispatcher {
         new RegistryCommands(),
         new CertCommands(),
         new AlertCommands(),
+        new OperationCommands(),
         new UserCommands(),
         new TokenCommands(),
         new ContextCommands(),

@@ -8,6 +8,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.PlanResponse;
 
 /**
  * Shows the progress of reconciliation: one live line per node on a terminal, otherwise one line
@@ -84,7 +85,7 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
 
   /** Waits until this or a later revision has converged, or cannot progress without an operator. */
   public ExitCode awaitConvergence(long revision) {
-    return exitCode(follow(revision, NO_TIMEOUT));
+    return exitCode(follow(revision, NO_TIMEOUT), revision);
   }
 
   /**
@@ -92,7 +93,7 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
    * retries.
    */
   public ExitCode awaitBriefly(long revision) {
-    return exitCode(follow(revision, BLOCKED_TIMEOUT));
+    return exitCode(follow(revision, BLOCKED_TIMEOUT), revision);
   }
 
   private ClusterStatus follow(long revision, Duration timeout) {
@@ -114,7 +115,10 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
       Duration unchangedFor = Duration.ofNanos(System.nanoTime() - changedAt);
       boolean withinTimeout = unchangedFor.compareTo(BLOCKED_TIMEOUT) < 0;
       boolean timedOut = System.nanoTime() - startedAt >= timeout.toNanos();
-      if (current && (timedOut || isFinished(status, unchangedFor))) {
+      if (current
+          && (timedOut
+              || isFinished(status, unchangedFor)
+              || hasOnlyEarlierOperations(status, revision))) {
         return status;
       }
       if (!withinTimeout && !current) {
@@ -145,6 +149,26 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
       case BLOCKED -> unchangedFor.compareTo(BLOCKED_TIMEOUT) >= 0;
       case RECONCILING -> false;
     };
+  }
+
+  /** A command does not wait for operations that were running before its change. */
+  private static boolean hasOnlyEarlierOperations(ClusterStatus status, long revision) {
+    return status.state() == ClusterStatus.State.RECONCILING
+        && status.operations().isPresent()
+        && status.runningOperations().stream().allMatch(item -> item.revision() < revision)
+        && status.next().isEmpty()
+        && status.nodes().stream().allMatch(node -> node.activities().isEmpty())
+        && status.waiting().stream()
+            .allMatch(
+                wait ->
+                    wait.kind() == PlanResponse.Kind.OPERATION
+                        || wait.kind() == PlanResponse.Kind.UNMANAGED
+                        || status.runningOperations().stream()
+                            .anyMatch(item -> item.waiting().contains(wait)));
+  }
+
+  private ExitCode exitCode(ClusterStatus last, long revision) {
+    return hasOnlyEarlierOperations(last, revision) ? ExitCode.SUCCESS : exitCode(last);
   }
 
   private ExitCode exitCode(ClusterStatus last) {

@@ -14,6 +14,7 @@ import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.output.UsageLabels;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.ClusterUsage;
+import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
@@ -34,8 +35,20 @@ public final class StatusTables {
         summary(status),
         nodesWithUsage(status),
         activeSteps(status),
+        operations(status),
         PlanTables.waiting(waitingWithoutFinding(status)),
         FindingLines.table(status.health()));
+  }
+
+  private static TextTable operations(ClusterStatus status) {
+    List<List<String>> rows = new ArrayList<>();
+    for (OperationList.Item item : status.runningOperations()) {
+      rows.add(List.of(item.id().value(), item.description(), item.phase()));
+    }
+    if (!rows.isEmpty()) {
+      rows.addFirst(List.of("OPERATION", "DESCRIPTION", "PROGRESS"));
+    }
+    return new TextTable(rows);
   }
 
   /** These items become findings only if they last. Findings explain them, if there are any. */
@@ -43,6 +56,7 @@ public final class StatusTables {
     return status.waiting().stream()
         .filter(_ -> status.health().health() == HealthState.HEALTHY)
         .filter(wait -> wait.kind() != PlanResponse.Kind.UNMANAGED)
+        .filter(wait -> wait.kind() != PlanResponse.Kind.OPERATION)
         .filter(
             wait -> status.health().findings().stream().noneMatch(advice -> covers(advice, wait)))
         .toList();
@@ -180,6 +194,7 @@ public final class StatusTables {
   /** Returns true if no step is running or due, so all remaining work consists of retries. */
   private static boolean isOnlyRetrying(ClusterStatus status) {
     return status.cached().isEmpty()
+        && status.operations().isEmpty()
         && status.next().isEmpty()
         && status.nodes().stream().allMatch(node -> node.activities().isEmpty());
   }
@@ -277,6 +292,11 @@ public final class StatusTables {
           .forEach(line -> lines.add(name + " ".repeat(width - name.length() + 2) + line));
     }
     blockingManagers(status).forEach(lines::add);
+    for (OperationList.Item item : status.runningOperations()) {
+      lines.add(
+          "operation %s (%s): %s"
+              .formatted(item.id(), item.description(), onOneLine(item.phase())));
+    }
     lines.add(status.cluster() + ": " + describeState(status));
     return lines;
   }

@@ -1,19 +1,28 @@
 package org.personalcontainers.cli.operation;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.output.HumanDurations;
+import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TerminalSanitizer;
+import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.operation.OperationProgress;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.Operation;
+import picocli.CommandLine.ParseResult;
 
 /** Formats operations for the terminal. */
 final class OperationText {
   private OperationText() {}
 
   static List<String> progress(OperationList.Item item) {
-    String phase = item.progress().map(OperationProgress::text).orElse("running");
     return Stream.concat(
-            Stream.of(name(item) + ": " + phase),
+            Stream.of(name(item) + ": " + item.phase()),
             item.waiting().stream().map(wait -> "  " + wait.text()))
         .map(TerminalSanitizer::sanitize)
         .toList();
@@ -33,5 +42,29 @@ final class OperationText {
 
   static String name(OperationList.Item item) {
     return "Operation " + item.id() + " (" + item.description() + ")";
+  }
+
+  static String status(OperationList.Item item) {
+    return item.state() == Operation.State.RUNNING && !item.phase().equals("running")
+        ? "Running: " + item.phase()
+        : StateLabels.ofConstant(item.state().name());
+  }
+
+  static String duration(OperationList.Item item) {
+    return item.startedAt()
+        .map(start -> between(start, item.finishedAt().orElseGet(Instant::now)))
+        .orElse("-");
+  }
+
+  /** The clocks of the cluster and of this machine can differ. */
+  static String between(Instant start, Instant end) {
+    return HumanDurations.format(start.isAfter(end) ? Duration.ZERO : Duration.between(start, end));
+  }
+
+  /** Prints the text, or the operation as JSON or YAML. */
+  static void print(OperationList.Item item, String text, ParseResult args, CliConsole console) {
+    TextTable table = new TextTable(List.of(List.of(text)));
+    new ResponseOutput<>(JsonCodec.of(OperationList.Item.class), item, List.of(table))
+        .print(console.out(), OutputFormat.of(args));
   }
 }

@@ -11,14 +11,11 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
-import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.PlanResponse;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
@@ -37,9 +34,7 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
    */
   public ExitCode watch(OperationId id) {
     OperationList.Item last = follow(id);
-    TextTable result = new TextTable(List.of(List.of(OperationText.result(last))));
-    new ResponseOutput<>(JsonCodec.of(OperationList.Item.class), last, List.of(result))
-        .print(console.out(), OutputFormat.of(args));
+    OperationText.print(last, OperationText.result(last), args, console);
     return exitCode(last);
   }
 

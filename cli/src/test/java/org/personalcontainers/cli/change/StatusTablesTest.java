@@ -58,7 +58,8 @@ final class StatusTablesTest {
         List.of(node),
         List.of(),
         List.of(),
-        waiting);
+        waiting,
+        Optional.empty());
   }
 
   @Test

@@ -22,6 +22,7 @@ import org.personalcontainers.core.status.SwarmRole;
  * @param cached present if another manager made the observations
  * @param usage the recent resource usage of the reachable nodes; it does not affect the hash
  * @param next the steps that can run now
+ * @param operations the running operations; absent if there are none
  */
 public record ClusterStatus(
     String hash,
@@ -35,19 +36,36 @@ public record ClusterStatus(
     List<Node> nodes,
     List<ClusterUsage.Node> usage,
     List<PlanResponse.Step> next,
-    List<PlanResponse.Wait> waiting) {
+    List<PlanResponse.Wait> waiting,
+    Optional<List<OperationList.Item>> operations) {
   public ClusterStatus {
     managers = List.copyOf(managers);
     nodes = List.copyOf(nodes);
     usage = List.copyOf(usage);
     next = List.copyOf(next);
     waiting = List.copyOf(waiting);
+    operations = operations.filter(running -> !running.isEmpty()).map(List::copyOf);
+  }
+
+  public List<OperationList.Item> runningOperations() {
+    return operations.orElse(List.of());
   }
 
   public ClusterStatus withHealth(HealthReport report, List<ClusterUsage.Node> newUsage) {
     return new ClusterStatus(
-        hash, cluster, revision, report, state, leader, managers, cached, nodes, newUsage, next,
-        waiting);
+        hash,
+        cluster,
+        revision,
+        report,
+        state,
+        leader,
+        managers,
+        cached,
+        nodes,
+        newUsage,
+        next,
+        waiting,
+        operations);
   }
 
   /** The progress of reconciliation. */

@@ -19,6 +19,7 @@ public record OperationList(List<Item> operations) {
    *
    * @param requestedBy the user, or {@code cluster.yml} if the operation follows from the spec
    * @param message the result, or why it failed
+   * @param revision the spec revision at which it started or, once it has finished, ended
    * @param waiting what a running operation is waiting for, including its approvals
    * @param hash changes whenever another field changes
    */
@@ -28,6 +29,7 @@ public record OperationList(List<Item> operations) {
       Optional<VolumeName> volume,
       Operation.State state,
       String requestedBy,
+      long revision,
       Optional<Instant> startedAt,
       Optional<Instant> finishedAt,
       Optional<OperationProgress> progress,
@@ -37,6 +39,16 @@ public record OperationList(List<Item> operations) {
       String hash) {
     public Item {
       waiting = List.copyOf(waiting);
+    }
+
+    /** Describes what a running operation is doing. */
+    public String phase() {
+      if (waiting.stream().anyMatch(wait -> wait.approval().isPresent())) {
+        return "waiting for an approval";
+      }
+      return progress
+          .map(OperationProgress::text)
+          .orElse(waiting.isEmpty() ? "running" : "waiting");
     }
   }
 }

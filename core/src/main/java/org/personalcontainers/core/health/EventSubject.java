@@ -25,6 +25,7 @@ public record EventSubject(Kind kind, String name) {
     REGISTRY,
     CERTIFICATE,
     APPROVAL,
+    OPERATION,
     JOIN_KEY,
     USER;
 

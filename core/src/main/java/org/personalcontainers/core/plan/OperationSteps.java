@@ -43,7 +43,8 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
         .filter(last -> !last.retried() && last.revision() == input.ledger().revision());
   }
 
-  private static Reason remedy(Operation last) {
+  /** Returns what the plan reports while the operation is awaiting a retry. */
+  public static Reason remedy(Operation last) {
     return new Reason.NeedsOperator(
         "operation %s (%s) %s"
             .formatted(

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.AlertUrl;
 import org.personalcontainers.core.spec.CaCertificate;
 import org.personalcontainers.core.spec.DomainName;
@@ -55,6 +56,8 @@ final class ValueGenerator {
 
   /** Valid for all other names and IDs. */
   private static final List<String> NAMES = List.of("a1", "b2", "c3");
+
+  private static final List<String> NUMBERS = List.of("1", "2", "3");
 
   private static final List<String> EDGE_CASES =
       List.of(
@@ -191,7 +194,7 @@ final class ValueGenerator {
             && components[0].getName().equals("value")
             && components[0].getType() == String.class;
     return isWrapper
-        ? new Object[] {text(TEXTS.getOrDefault(type, NAMES))}
+        ? new Object[] {text(TEXTS.getOrDefault(type, type == OperationId.class ? NUMBERS : NAMES))}
         : Arrays.stream(components).map(this::part).toArray();
   }
 

@@ -178,6 +178,7 @@ record PackageDependencies(String root) {
                   "manager.certificates",
                   "manager.cluster",
                   "manager.join",
+                  "manager.operation",
                   "manager.planner",
                   "manager.preview",
                   "manager.reconciler",

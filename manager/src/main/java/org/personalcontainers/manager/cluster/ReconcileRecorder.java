@@ -154,6 +154,10 @@ public final class ReconcileRecorder implements ReconcileListener {
 
   @Override
   public void onPlanned(ReconcilePass pass) {
+    lastPass()
+        .map(last -> last.state().ledger().operations())
+        .ifPresent(
+            before -> OperationEvents.record(before, pass.state().ledger().operations(), eventLog));
     pruneToPlan(pass);
     if (pass.plan().steps().isEmpty()) {
       leadership.onReconciling();

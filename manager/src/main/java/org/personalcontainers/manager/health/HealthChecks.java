@@ -50,6 +50,7 @@ final class HealthChecks {
 
           // Reconciliation
           new SwarmHealthCheck(),
+          new OperationHealthCheck(),
           new ReconciliationHealthCheck());
 
   private HealthChecks() {}

@@ -137,6 +137,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
       case UNMANAGED -> findings.has(resource(wait), FindingCode.VOLUME_NOT_REPLICATED);
       case MANUAL_ACTION ->
           isNodeExplained(wait, findings)
+              || OperationHealthCheck.explains(wait, findings)
               || findings.has(
                   resource(wait), FindingCode.DEPLOYMENT_FAILED, FindingCode.BRICK_EMPTIED);
       case NODE, DEPENDENCY, SAFETY ->

@@ -5,7 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
@@ -37,6 +39,7 @@ public record OperationService(ApiContext context) {
       throws InterruptedException {
     return commit(
         request,
+        EventType.OPERATION_STARTED,
         state -> {
           OperationTask task = prepare.apply(state);
           Operations operations = state.ledger().operations();
@@ -56,6 +59,7 @@ public record OperationService(ApiContext context) {
       throws InterruptedException {
     return commit(
         request,
+        EventType.OPERATION_CANCELED,
         state -> {
           Ledger ledger = state.ledger();
           Operation operation = find(ledger.operations(), id);
@@ -83,6 +87,7 @@ public record OperationService(ApiContext context) {
       throws InterruptedException {
     return commit(
         request,
+        EventType.OPERATION_RETRIED,
         state -> {
           Operations operations = state.ledger().operations();
           Operation operation = find(operations, id);
@@ -95,6 +100,12 @@ public record OperationService(ApiContext context) {
                         latest.task().description(),
                         latest.isRunning() ? "is running" : "has succeeded"),
                 "to list operations, run: pcctl operation ls");
+          }
+          if (!latest.requestedBy().equals(Operation.SPEC)) {
+            throw ApiException.conflict(
+                "operation %s (%s) was started by a command"
+                    .formatted(latest.id(), latest.task().description()),
+                "run that command again");
           }
           return operations.with(latest.withRetry());
         },
@@ -125,6 +136,7 @@ public record OperationService(ApiContext context) {
 
   private OperationList.Item commit(
       RequestContext request,
+      EventType event,
       Function<ClusterState, Operations> change,
       Function<Operations, Operation> result)
       throws InterruptedException {
@@ -136,13 +148,21 @@ public record OperationService(ApiContext context) {
           changed.set(ledger);
           return new Proposal.Accepted(state.with(ledger));
         };
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    boolean apply = ApiContext.runMode(request) == ApiContext.RunMode.APPLY;
+    if (apply) {
       context.change(proposal);
     } else {
       proposal.apply(context.state());
     }
     Ledger ledger = Objects.requireNonNull(changed.get());
-    return new OperationView(ledger, new Plan(List.of(), List.of()))
-        .of(result.apply(ledger.operations()));
+    Operation operation = result.apply(ledger.operations());
+    if (apply) {
+      context.recordEvent(
+          request,
+          event,
+          EventSubject.Kind.OPERATION.named(operation.id()),
+          event.code().substring("operation-".length()) + ": " + operation.task().description());
+    }
+    return new OperationView(ledger, new Plan(List.of(), List.of())).of(operation);
   }
 }

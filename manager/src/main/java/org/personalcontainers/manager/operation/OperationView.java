@@ -20,6 +20,10 @@ public record OperationView(Ledger ledger, Plan plan) {
     return ledger.operations().all().stream().map(this::of).toList();
   }
 
+  public List<OperationList.Item> running() {
+    return ledger.operations().running().stream().map(this::of).toList();
+  }
+
   public OperationList.Item of(Operation operation) {
     Set<String> subjects = new HashSet<>(Set.of(operation.subject()));
     Optional<OperationProgress> progress = Optional.empty();
@@ -44,6 +48,7 @@ public record OperationView(Ledger ledger, Plan plan) {
         operation.task().volume(),
         operation.state(),
         operation.requestedBy(),
+        operation.revision(),
         operation.startedAt(),
         operation.finishedAt(),
         progress,

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.reconciler;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -76,9 +78,12 @@ public final class RaftStateStore implements StateStore {
   @Override
   public void commit(
       long term,
-      ClusterState next,
+      ClusterState proposed,
       List<DocumentWrite> extraWrites,
       Consumer<CommitResult> callback) {
+    // The planner has no clock, so the operations that it starts and ends get their times here.
+    Ledger ledger = proposed.ledger();
+    ClusterState next = proposed.with(ledger.with(ledger.operations().stamped(Instant.now())));
     List<DocumentWrite> writes = new ArrayList<>(extraWrites);
     writes.add(
         ClusterStateDocument.write(

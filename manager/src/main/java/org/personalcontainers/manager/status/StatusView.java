@@ -15,6 +15,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.certificates.CertificateWarnings;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
+import org.personalcontainers.manager.operation.OperationView;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.stack.StackRepository;
 
@@ -58,7 +59,8 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             nodes,
             List.of(),
             next,
-            waiting);
+            waiting,
+            Optional.of(new OperationView(snapshot.input().ledger(), snapshot.plan()).running()));
     String hash = hash(withoutVolatileFields(unhashed));
     // Added after hashing: these entries can differ on every pass without the status changing.
     cluster
@@ -129,7 +131,8 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
         nodes,
         status.usage(),
         status.next(),
-        waiting);
+        waiting,
+        status.operations());
   }
 
   /** Removes durations, so that the passing of time does not change the hash. */

@@ -9,7 +9,11 @@ import org.personalcontainers.core.json.JsonCodec;
  */
 public record StateSchema(List<Migration> migrations) {
   /** Only append to this list. See "Change stored state" in CONTRIBUTING.md. */
-  public static final StateSchema CURRENT = new StateSchema(List.of());
+  public static final StateSchema CURRENT =
+      new StateSchema(
+          List.of(
+              // 2: the ledger has operations.
+              StoredDocument::content));
 
   static final DocumentName NAME = new DocumentName("schema");
   private static final JsonCodec<StoredVersion> CODEC = JsonCodec.stored(StoredVersion.class);

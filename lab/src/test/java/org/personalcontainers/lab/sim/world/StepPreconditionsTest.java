@@ -23,6 +23,9 @@ import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
@@ -53,6 +56,7 @@ class StepPreconditionsTest {
   private static final PeerId PEER = new PeerId("another-peer");
   private static final VolumeId VOLUME = new VolumeId("another-volume");
   private static final Subnet SUBNET = new Subnet(new IpAddress("172.20.20.0"), 24);
+  private static final JobId JOB = new JobId(OperationId.of(1), "test");
   private static final StackName BLOG = new StackName("blog");
   private static final NetworkName NETWORK = new NetworkName("proxy");
 
@@ -70,6 +74,8 @@ class StepPreconditionsTest {
         new HostStep.WriteHosts(pi(1), new TreeMap<>()),
         new HostStep.WriteFirewall(pi(1), new TreeSet<>()),
         new HostStep.RemoveFirewall(pi(1)),
+        new HostStep.StartJob(pi(1), JOB, new BackgroundJob.DeleteBrick(DOCKER, location(1, 7))),
+        new HostStep.RemoveJob(pi(1), JOB),
         new HostStep.WriteMacvlanRoutes(pi(1), List.of()),
         new HostStep.ConfigureGlusterd(pi(1)),
         new HostStep.CreateStorageKey(pi(1)),
