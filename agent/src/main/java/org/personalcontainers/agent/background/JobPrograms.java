@@ -12,6 +12,8 @@ final class JobPrograms {
       throws IOException, InterruptedException {
     return switch (job) {
       case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
+      case BackgroundJob.ChecksumBrick checksum -> BrickJobs.checksum(checksum, context);
+      case BackgroundJob.IndexFiles index -> BrickJobs.index(index, context);
     };
   }
 }

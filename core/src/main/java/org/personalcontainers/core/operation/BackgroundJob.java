@@ -1,6 +1,9 @@
 package org.personalcontainers.core.operation;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 
 /**
@@ -16,6 +19,42 @@ public sealed interface BackgroundJob {
     @Override
     public String description() {
       return "delete " + location.path();
+    }
+  }
+
+  /**
+   * Computes checksums of a brick's files. Paths are hashed into buckets, and the result is a
+   * {@link BrickChecksums}.
+   *
+   * @param buckets the buckets that differed in the previous round; empty for all buckets
+   * @param round starts at 1; later rounds skip the files that clients are writing
+   */
+  record ChecksumBrick(HostPath brick, List<Integer> buckets, int round) implements BackgroundJob {
+    public static final int BUCKETS = 256;
+    public static final int LAST_ROUND = 10;
+
+    public ChecksumBrick {
+      buckets = List.copyOf(buckets);
+    }
+
+    public List<Integer> selectedBuckets() {
+      return buckets.isEmpty() ? IntStream.range(0, BUCKETS).boxed().toList() : buckets;
+    }
+
+    @Override
+    public String description() {
+      return "compute the checksums of " + brick;
+    }
+  }
+
+  /**
+   * Looks up every file of a former local directory through the volume's mount. This gives the file
+   * its Gluster ID, without which it cannot be copied to other bricks.
+   */
+  record IndexFiles(HostPath brick, HostPath mountPoint) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "index the files in " + brick;
     }
   }
 }

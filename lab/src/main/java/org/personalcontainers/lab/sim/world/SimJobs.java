@@ -1,10 +1,13 @@
 package org.personalcontainers.lab.sim.world;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
@@ -25,6 +28,8 @@ final class SimJobs {
   private JobStatus run(BackgroundJob job) {
     return switch (job) {
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
+      case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
+      case BackgroundJob.IndexFiles _ -> new JobStatus.Succeeded("");
     };
   }
 
@@ -68,5 +73,22 @@ final class SimJobs {
       machine.writeBricks(machine.bricks().without(job.volume(), job.location()));
     }
     return new JobStatus.Succeeded("");
+  }
+
+  /** Bricks match if they have the same writes. */
+  private JobStatus checksum(BackgroundJob.ChecksumBrick job) {
+    for (var root : machine.bricks().roots().entrySet()) {
+      for (var brick : root.getValue().bricks().entrySet()) {
+        if (job.brick().value().endsWith("/" + root.getKey() + "/brick." + brick.getKey())) {
+          int writes =
+              brick.getValue().kind() == BrickFiles.Kind.DATA
+                  ? (int) brick.getValue().written()
+                  : -1;
+          List<Integer> sums = Collections.nCopies(job.selectedBuckets().size(), writes);
+          return new JobStatus.Succeeded(new BrickChecksums(sums, Optional.empty()).encode());
+        }
+      }
+    }
+    return new JobStatus.Failed(job.brick() + " is not a directory");
   }
 }

@@ -1,0 +1,133 @@
+package org.personalcontainers.gluster.plan;
+
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
+import org.personalcontainers.core.operation.BrickChecksums;
+import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.plan.OperationSteps;
+import org.personalcontainers.core.spec.NodeName;
+
+/**
+ * Compares the files of bricks while clients write. The first round reads every file. A write
+ * during a round makes its bucket differ, so later rounds repeat only those buckets.
+ *
+ * @param bricks full replicas without pending heals; an arbiter has no content to compare
+ */
+record BrickVerifier(OperationSteps steps, List<BrickLocation> bricks) {
+  private static final String PHASE = "comparing checksums";
+  private static final int MAX_EXAMPLES = 3;
+
+  BrickVerifier {
+    bricks = List.copyOf(bricks);
+  }
+
+  /**
+   * Returns true once the bricks match. Until then, it starts jobs and reports progress. It fails
+   * the operation if a difference remains. An operation compares the same bricks only once.
+   */
+  boolean verify() {
+    List<Integer> differing = List.of();
+    for (int round = 1; bricks.size() > 1; round++) {
+      List<ChecksumBrick> jobs = jobs(differing, round);
+      Optional<List<BrickChecksums>> results = await(jobs);
+      if (results.isEmpty()) {
+        return false;
+      }
+      differing = differing(jobs.getFirst().selectedBuckets(), results.get());
+      if (differing.isEmpty()) {
+        break;
+      }
+      if (round == ChecksumBrick.LAST_ROUND) {
+        steps.fail(describeDifference(results.get()));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private List<ChecksumBrick> jobs(List<Integer> buckets, int round) {
+    return bricks.stream().map(brick -> new ChecksumBrick(brick.path(), buckets, round)).toList();
+  }
+
+  private Optional<List<BrickChecksums>> await(List<ChecksumBrick> jobs) {
+    List<BrickChecksums> results = new ArrayList<>();
+    JobStatus.Running slowest = new JobStatus.Running(1, 1);
+    for (int index = 0; index < bricks.size(); index++) {
+      ChecksumBrick job = jobs.get(index);
+      NodeName node = bricks.get(index).node();
+      String failure = "cannot " + job.description() + " on " + node + ": ";
+      switch (steps.job(node, jobName(index, job.round()), job)) {
+        case JobStatus.Running running ->
+            slowest = fraction(running) < fraction(slowest) ? running : slowest;
+        case JobStatus.Failed(String message) -> {
+          steps.fail(failure + message);
+          return Optional.empty();
+        }
+        case JobStatus.Succeeded(String result) -> {
+          Optional<BrickChecksums> decoded =
+              BrickChecksums.decode(result, job.selectedBuckets().size());
+          if (decoded.isEmpty()) {
+            steps.fail(failure + "the job returned an invalid result");
+            return Optional.empty();
+          }
+          results.add(decoded.get());
+        }
+      }
+    }
+    if (results.size() < bricks.size()) {
+      String phase = jobs.getFirst().round() == 1 ? PHASE : PHASE + " of changed files";
+      steps.progress(phase, slowest.done(), slowest.total());
+      return Optional.empty();
+    }
+    return Optional.of(results);
+  }
+
+  private static double fraction(JobStatus.Running job) {
+    return job.total() == 0 ? 0 : (double) job.done() / job.total();
+  }
+
+  /** A node can have two of the bricks, and an operation can compare several sets of bricks. */
+  private String jobName(int index, int round) {
+    String set = HexFormat.of().toHexDigits(locations().hashCode());
+    return "checksum-" + set + "-" + index + "-round-" + round;
+  }
+
+  private String locations() {
+    return bricks.stream()
+        .map(brick -> brick.node() + ":" + brick.path())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static List<Integer> differing(List<Integer> buckets, List<BrickChecksums> results) {
+    return IntStream.range(0, buckets.size())
+        .filter(
+            index ->
+                results.stream().map(result -> result.buckets().get(index)).distinct().count() > 1)
+        .mapToObj(buckets::get)
+        .toList();
+  }
+
+  private String describeDifference(List<BrickChecksums> results) {
+    List<SortedMap<String, Integer>> listings =
+        results.stream().flatMap(result -> result.examples().stream()).toList();
+    String examples =
+        listings.stream()
+            .flatMap(files -> files.keySet().stream())
+            .distinct()
+            .filter(path -> listings.stream().map(files -> files.get(path)).distinct().count() > 1)
+            .limit(MAX_EXAMPLES)
+            .collect(Collectors.joining(", "));
+    return "the files in %s differ%s; nothing was deleted; to repair the copies, run: pcctl volume heal %s --full"
+        .formatted(
+            locations(),
+            examples.isEmpty() ? "" : ", for example " + examples,
+            steps.operation().task().volume().map(Object::toString).orElse("VOLUME"));
+  }
+}
