@@ -258,6 +258,14 @@ public final class DockerEngine implements DockerDaemon {
   }
 
   @Override
+  public DaemonResult forceNewCluster(IpAddress advertise) {
+    return infoCache.runChange(
+        () ->
+            new SwarmQuorumRecovery(api.withTimeout(MEMBERSHIP_TIMEOUT))
+                .force(LISTEN_ADDRESS, advertise));
+  }
+
+  @Override
   public DaemonResult leave() {
     return infoCache.runChange(() -> leave(true));
   }

@@ -26,6 +26,7 @@ public final class StepExecutor {
   private final StackStepExecutor stacks;
   private final GlusterPoolStepExecutor pool;
   private final LocalStorageStepExecutor localStorage;
+  private final RecoveryStepExecutor recovery;
 
   /**
    * Creates an executor for one step request.
@@ -43,6 +44,7 @@ public final class StepExecutor {
     this.host = new HostStepExecutor(host, payload);
     this.membership = new SwarmMembershipStepExecutor(docker, tokens);
     this.swarm = new SwarmStepExecutor(docker);
+    this.recovery = new RecoveryStepExecutor(docker, gluster);
     this.networks = new NetworkStepExecutor(docker);
     this.stacks = new StackStepExecutor(docker, host, payload);
     this.pool = new GlusterPoolStepExecutor(node, gluster, host);
@@ -59,6 +61,7 @@ public final class StepExecutor {
       case SwarmStep swarmStep -> execute(swarmStep);
       case StorageStep.PoolStep poolStep -> pool.execute(poolStep);
       case StorageStep.RestorePeer restore -> localStorage.restorePeer(restore);
+      case StorageStep.ResetLostNode reset -> recovery.reset(reset);
       case StorageStep.ResetPeer reset -> localStorage.resetPeer(reset);
       case StorageStep.CompleteHandshake handshake -> localStorage.completeHandshake(handshake);
       case StorageStep.StartBrick start -> localStorage.startBrick(start);
@@ -74,6 +77,7 @@ public final class StepExecutor {
       case SwarmStep.JoinSwarm join -> membership.join(join);
       case SwarmStep.AbandonJoin abandon -> membership.abandonJoin();
       case SwarmStep.LeaveSwarm leave -> membership.leave(leave);
+      case SwarmStep.ForceNewSwarm force -> recovery.forceNewSwarm(force);
       case SwarmStep.RestartDocker restart -> membership.restartDocker();
       case SwarmStep.SetHeartbeat set -> swarm.setHeartbeat(set);
       case SwarmStep.LabelNode label -> swarm.label(label);

@@ -60,7 +60,9 @@ final class BrickSetRules {
     if (remaining.stream().noneMatch(brick -> isCopy(created, volume, brick))) {
       unsafe(remove, "no verified copy would remain");
     }
-    if (remove.loss() == StorageStep.RemoveBricks.Loss.NONE) {
+    if (remove.loss() == StorageStep.RemoveBricks.Loss.LOST_NODES) {
+      new RecoveryRules(context, violations).check(remove, brick -> isCopy(created, volume, brick));
+    } else if (remove.loss() == StorageStep.RemoveBricks.Loss.NONE) {
       checkNoLoss(remove, created, volume, remaining);
     }
   }

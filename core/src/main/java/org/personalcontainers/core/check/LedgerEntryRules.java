@@ -52,6 +52,8 @@ final class LedgerEntryRules {
           createdTwice(step, "the swarm is already recorded as " + context.ledger().swarm());
         }
       }
+      case LedgerEntry.LostNodeCleared cleared ->
+          new RecoveryRules(context, violations).check(step, cleared);
       case LedgerEntry.SwarmMoved moved -> check(step, moved);
       case LedgerEntry.SwarmAbandoned abandoned -> check(step, abandoned);
       case LedgerEntry.SwarmCreated created -> check(step, created);

@@ -77,6 +77,7 @@ final class PoolRules {
         }
       }
     }
+    members.removeIf(context.ledger()::isLostPeer);
     return members;
   }
 

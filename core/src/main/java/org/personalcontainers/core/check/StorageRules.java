@@ -31,6 +31,7 @@ final class StorageRules {
   void check(StorageStep step, NodeStatus status) {
     switch (step) {
       case StorageStep.PoolStep transaction -> checkPool(transaction, status);
+      case StorageStep.ResetLostNode reset -> new RecoveryRules(context, violations).check(reset);
       case StorageStep.RestorePeer restore -> checkRestore(restore, status);
       case StorageStep.ResetPeer reset ->
           new PeerResetRules(context, violations).check(reset, status);

@@ -30,6 +30,7 @@ final class SwarmRules {
       case SwarmStep.AbandonJoin abandon ->
           requireMembership(abandon, status, SwarmMembership.Pending.class);
       case SwarmStep.LeaveSwarm leave -> checkLeave(leave, status);
+      case SwarmStep.ForceNewSwarm force -> new RecoveryRules(context, violations).check(force);
       case SwarmStep.RestartDocker restart ->
           requireMembership(restart, status, SwarmMembership.ClockSkew.class);
       case SwarmStep.SetHeartbeat set -> checkHeartbeat(set, status);

@@ -73,6 +73,7 @@ final class UnmanagedResourceRules {
       case LedgerEntry.SwarmPending(NodeName name) -> requireNode(step, name);
       case LedgerEntry.SwarmMoved moved -> requireNode(step, moved.to());
       case LedgerEntry.SwarmAbandoned abandoned -> requireNode(step, abandoned.to());
+      case LedgerEntry.LostNodeCleared cleared -> requireNode(step, cleared.node());
       case LedgerEntry.PeerCreated created -> requireNode(step, created.node());
       case LedgerEntry.PeerReplaced replaced -> requireNode(step, replaced.node());
       case LedgerEntry.StorageKeyCreated created -> requireNode(step, created.node());

@@ -88,10 +88,12 @@ final class ValidationContext {
         : Optional.empty();
   }
 
+  /** Omits lost nodes, which report the swarm and the volumes from before the recovery. */
   List<NodeStatus> statuses() {
     List<NodeStatus> all = new ArrayList<>(observations.size());
     for (Observation observation : observations.values()) {
-      if (observation instanceof Observation.Reachable(NodeStatus status, var jobs)) {
+      if (observation instanceof Observation.Reachable(NodeStatus status, var jobs)
+          && !ledger.lostNodes().contains(status.node())) {
         all.add(status);
       }
     }

@@ -45,7 +45,7 @@ public record StorageRecoveryAssessment(
   }
 
   /**
-   * Assesses each Gluster volume that has a brick on a lost node.
+   * Assesses each Gluster volume in the spec that has a brick on a lost node.
    *
    * @param input the last stored state, with the observations of the surviving nodes
    * @param stored the findings that were open in the last stored state, not the current ones
@@ -63,6 +63,7 @@ public record StorageRecoveryAssessment(
         .forEach(
             (name, record) -> {
               if (record instanceof VolumeRecord.Created created
+                  && input.spec().storage().volumes().containsKey(name)
                   && created.bricks().stream().anyMatch(brick -> lost.contains(brick.node()))) {
                 SurvivingBricks bricks = SurvivingBricks.of(input, lost, name);
                 all.add(

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.ledger;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,6 +27,8 @@ import org.personalcontainers.core.status.PeerId;
  *     missing from the spec are left unchanged. Empty if there are none
  * @param storageTls empty for an adopted cluster, or one that an earlier version created, until the
  *     operator turns TLS on
+ * @param lost the nodes that a recovery gave up and that may still have their former swarm and
+ *     Gluster state. They stay locked out, even if they are admitted again. Empty if there are none
  */
 public record Ledger(
     ClusterId cluster,
@@ -37,13 +40,17 @@ public record Ledger(
     SortedSet<ApprovalId> approvals,
     Optional<SortedSet<NodeName>> removed,
     @StoredDefault("{\"all\":[]}") Operations operations,
-    Optional<StorageTlsRecord> storageTls) {
+    Optional<StorageTlsRecord> storageTls,
+    Optional<SortedSet<NodeName>> lost) {
   public Ledger {
     peers = SortedCopies.copy(peers);
     ranges = SortedCopies.copy(ranges);
     volumes = SortedCopies.copy(volumes);
     approvals = SortedCopies.copy(approvals);
     removed = removed.filter(names -> !names.isEmpty()).map(SortedCopies::copy);
+    TreeSet<NodeName> allLost = new TreeSet<>(lost.orElseGet(TreeSet::new));
+    operations.recovery().ifPresent(task -> allLost.addAll(task.lostNodes()));
+    lost = allLost.isEmpty() ? Optional.empty() : Optional.of(SortedCopies.copy(allLost));
   }
 
   /** Creates a ledger without removed nodes and operations. */
@@ -65,6 +72,7 @@ public record Ledger(
         approvals,
         Optional.empty(),
         Operations.NONE,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -94,6 +102,32 @@ public record Ledger(
 
   public boolean isRemoved(NodeName node) {
     return removed.filter(names -> names.contains(node)).isPresent();
+  }
+
+  public SortedSet<NodeName> lostNodes() {
+    return lost.orElseGet(Collections::emptySortedSet);
+  }
+
+  /** Returns whether the Gluster peer belongs to a lost node. Such a peer has no vote. */
+  public boolean isLostPeer(PeerId id) {
+    return lostNodes().stream().anyMatch(node -> id.equals(peers.get(node)));
+  }
+
+  Ledger withoutLostNode(NodeName node) {
+    TreeSet<NodeName> updated = new TreeSet<>(lostNodes());
+    updated.remove(node);
+    return new Ledger(
+        cluster,
+        revision,
+        swarm,
+        peers,
+        ranges,
+        volumes,
+        approvals,
+        removed,
+        operations,
+        storageTls,
+        Optional.of(updated));
   }
 
   /** Records that the operator has removed the node, which also ends its access to storage. */
@@ -129,7 +163,8 @@ public record Ledger(
         approvals,
         removed,
         operations,
-        Optional.of(record));
+        Optional.of(record),
+        lost);
   }
 
   /**
@@ -170,7 +205,8 @@ public record Ledger(
         approvals,
         removed,
         operations,
-        storageTls);
+        storageTls,
+        lost);
   }
 
   private static VolumeRecord withDirectoriesPending(NodeName node, VolumeRecord.Local local) {
@@ -191,7 +227,8 @@ public record Ledger(
         approvals,
         Optional.of(newRemoved),
         operations,
-        storageTls);
+        storageTls,
+        lost);
   }
 
   Ledger with(SwarmRecord record) {
@@ -205,7 +242,8 @@ public record Ledger(
         approvals,
         removed,
         operations,
-        storageTls);
+        storageTls,
+        lost);
   }
 
   Ledger with(NodeName node, PeerId id) {
@@ -221,7 +259,8 @@ public record Ledger(
         approvals,
         removed,
         operations,
-        storageTls);
+        storageTls,
+        lost);
   }
 
   Ledger withoutPeer(NodeName node) {
@@ -236,7 +275,8 @@ public record Ledger(
         approvals,
         removed,
         operations,
-        storageTls);
+        storageTls,
+        lost);
   }
 
   /** Returns whether a Gluster volume has a brick on the node, or is about to get one. */
@@ -267,7 +307,8 @@ public record Ledger(
         approvals,
         removed,
         operations,
-        storageTls);
+        storageTls,
+        lost);
   }
 
   Ledger with(VolumeName volume, VolumeRecord record) {
@@ -283,12 +324,23 @@ public record Ledger(
         approvals,
         removed,
         operations,
-        storageTls);
+        storageTls,
+        lost);
   }
 
   public Ledger with(Operations updated) {
     return new Ledger(
-        cluster, revision, swarm, peers, ranges, volumes, approvals, removed, updated, storageTls);
+        cluster,
+        revision,
+        swarm,
+        peers,
+        ranges,
+        volumes,
+        approvals,
+        removed,
+        updated,
+        storageTls,
+        lost);
   }
 
   /** Adds the operator's approval of one step. */
@@ -319,6 +371,7 @@ public record Ledger(
         newApprovals,
         removed,
         operations,
-        storageTls);
+        storageTls,
+        lost);
   }
 }

@@ -39,6 +39,9 @@ public sealed interface LedgerEntry {
 
   record SwarmCreated(SwarmId id) implements LedgerEntry {}
 
+  /** A lost node was admitted again and has no former swarm or Gluster state. */
+  record LostNodeCleared(NodeName node) implements LedgerEntry {}
+
   record PeerCreated(NodeName node, PeerId id) implements LedgerEntry {}
 
   /**

@@ -31,6 +31,7 @@ public final class LedgerWriter {
       case LedgerEntry.SwarmPending pending -> recordSwarmPending(ledger, pending);
       case LedgerEntry.SwarmMoved moved -> moveSwarm(ledger, moved);
       case LedgerEntry.SwarmAbandoned abandoned -> abandonSwarm(ledger, abandoned);
+      case LedgerEntry.LostNodeCleared(NodeName node) -> written(ledger.withoutLostNode(node));
       case LedgerEntry.SwarmCreated created -> recordSwarmCreated(ledger, created);
       case LedgerEntry.PeerCreated created -> recordPeer(ledger, created);
       case LedgerEntry.PeerReplaced replaced -> replacePeer(ledger, replaced);

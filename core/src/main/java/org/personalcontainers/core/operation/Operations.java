@@ -34,6 +34,15 @@ public record Operations(List<Operation> all) {
         .findFirst();
   }
 
+  /** Returns the task of the running recovery. */
+  public Optional<OperationTask.RecoverCluster> recovery() {
+    return running().stream()
+        .map(Operation::task)
+        .filter(OperationTask.RecoverCluster.class::isInstance)
+        .map(OperationTask.RecoverCluster.class::cast)
+        .findFirst();
+  }
+
   /** Returns the running operation that prevents the task from starting. */
   public Optional<Operation> conflictWith(OperationTask task) {
     return task.volume()

@@ -13,6 +13,7 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -85,21 +86,34 @@ public final class PlanningInput {
     this.stacks = SortedCopies.copy(stacks);
     this.certificates = certificates;
     this.raftMembers = SortedCopies.copy(raftMembers);
-    this.statuses = statuses(this.observations);
+    this.statuses = statuses(this.observations, ledger);
     this.views = new TrustedReporters(spec, statuses, this.raftMembers).filter(viewsOfOwnSwarm());
     this.swarm = newestView();
   }
 
   private static SortedMap<NodeName, NodeStatus> statuses(
-      SortedMap<NodeName, Observation> observations) {
+      SortedMap<NodeName, Observation> observations, Ledger ledger) {
     TreeMap<NodeName, NodeStatus> statuses = new TreeMap<>();
     observations.forEach(
         (name, observation) -> {
           if (observation instanceof Observation.Reachable(NodeStatus status, var jobs)) {
-            statuses.put(name, status);
+            statuses.put(
+                name, ledger.lostNodes().contains(name) ? withoutFormerState(status) : status);
           }
         });
     return SortedCopies.copy(statuses);
+  }
+
+  /** A lost node reports a swarm and volumes that have the cluster's IDs but are outdated. */
+  private static NodeStatus withoutFormerState(NodeStatus status) {
+    String reason = status.node() + " was lost in a recovery and must be reset before it can join";
+    return status.toBuilder()
+        .swarm(Fact.unknown(reason))
+        .cluster(Fact.unknown(reason))
+        .pool(Fact.unknown(reason))
+        .volumes(Fact.unknown(reason))
+        .mounts(Fact.unknown(reason))
+        .build();
   }
 
   /**
@@ -202,15 +216,19 @@ public final class PlanningInput {
   /**
    * Returns the addresses that can access the cluster ports and the volumes: those of the nodes in
    * the spec and of all remaining swarm members. Deleting a node from cluster.yml therefore does
-   * not block it. A node that has just joined is a member before the swarm has its address.
+   * not block it. A node that has just joined is a member before the swarm has its address. Lost
+   * nodes are excluded.
    */
   public SortedSet<IpAddress> allowedAddresses() {
     TreeSet<IpAddress> addresses = new TreeSet<>();
-    spec.nodes().values().forEach(node -> addresses.add(node.address()));
+    spec.nodes().values().stream()
+        .filter(node -> !ledger.lostNodes().contains(node.name()))
+        .forEach(node -> addresses.add(node.address()));
     swarm.ifPresent(
         view ->
             view.cluster().nodes().values().stream()
-                .filter(member -> !hasMoved(member))
+                .filter(
+                    member -> !hasMoved(member) && !ledger.lostNodes().contains(member.hostname()))
                 .forEach(member -> addresses.add(member.address())));
     addresses.remove(IpAddress.UNSPECIFIED);
     return SortedCopies.copy(addresses);
@@ -247,9 +265,50 @@ public final class PlanningInput {
     return ledger.isRemoved(node) && !spec.nodes().containsKey(node);
   }
 
-  /** Returns whether all swarm members are known. Until then, no address must be blocked. */
+  /**
+   * Returns whether all swarm members are known. Until then, no address must be blocked, except by
+   * a recovery from lost nodes.
+   */
   public boolean areMembersKnown() {
-    return swarm.isPresent() || !(ledger.swarm() instanceof SwarmRecord.Created);
+    return swarm.isPresent()
+        || !(ledger.swarm() instanceof SwarmRecord.Created)
+        || ledger.operations().recovery().filter(task -> !task.lostNodes().isEmpty()).isPresent();
+  }
+
+  /**
+   * Returns whether the node can no longer reach the lost nodes by name, and its firewall blocks
+   * them.
+   */
+  public boolean isolatesLostNodes(NodeStatus status) {
+    return status
+        .host()
+        .ifKnown()
+        .filter(
+            host ->
+                spec.firewall() == FirewallMode.OFF
+                    || host.firewall()
+                        .filter(
+                            allowed ->
+                                allowed.stream().allMatch(address -> isExpected(host, address)))
+                        .isPresent())
+        .filter(
+            host ->
+                ledger.lostNodes().stream()
+                    .allMatch(
+                        node ->
+                            node.equals(status.node())
+                                || IpAddress.UNROUTABLE.equals(host.hosts().get(node))))
+        .isPresent();
+  }
+
+  /** A node that is only missing from the spec stays in the hosts file and in the firewall. */
+  private boolean isExpected(HostStatus host, IpAddress address) {
+    return allowedAddresses().contains(address)
+        || host.hosts().entrySet().stream()
+            .anyMatch(
+                entry ->
+                    entry.getValue().equals(address)
+                        && !ledger.lostNodes().contains(entry.getKey()));
   }
 
   /**

@@ -58,7 +58,11 @@ public record SurvivingBricks(Outcome outcome, List<BrickLocation> sources) {
         case UNKNOWN -> {
           return new SurvivingBricks(Outcome.UNKNOWN, List.of());
         }
-        case MAJORITY, MINORITY -> sources.add(brick);
+        case MAJORITY, MINORITY -> {
+          if (created.brickChanges().isTrusted(brick)) {
+            sources.add(brick);
+          }
+        }
         case ARBITER_ONLY -> withoutSources = Outcome.ARBITER_ONLY;
         case NO_COPY -> {}
       }

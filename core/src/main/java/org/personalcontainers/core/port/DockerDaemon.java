@@ -59,6 +59,12 @@ public interface DockerDaemon {
    */
   DaemonResult join(IpAddress advertise, IpAddress remote, JoinToken token);
 
+  /**
+   * Makes this swarm manager the only one, if its swarm has no leader. Rejected if the node is not
+   * a swarm manager.
+   */
+  DaemonResult forceNewCluster(IpAddress advertise);
+
   /** Leaves the swarm by force. */
   DaemonResult leave();
 

@@ -46,6 +46,12 @@ public interface GlusterDaemon {
   DaemonResult reset();
 
   /**
+   * Kills this node's mount clients and self-heal daemon. They would keep using the bricks of a
+   * volume definition that this daemon no longer has.
+   */
+  DaemonResult killClients();
+
+  /**
    * Creates a volume and sets its options. Rejected unless all peers are connected to all brick
    * nodes, or if a brick directory has another volume's volume-id xattr, which even a failed
    * creation leaves behind.

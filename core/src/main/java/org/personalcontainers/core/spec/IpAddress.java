@@ -21,6 +21,13 @@ public record IpAddress(String value) implements Comparable<IpAddress> {
   /** The placeholder for an address that is not known yet. */
   public static final IpAddress UNSPECIFIED = new IpAddress("0.0.0.0");
 
+  /**
+   * The hosts file address of a lost node, or of a removed node that still has a brick. Gluster
+   * needs the name to resolve. Connections to this address fail immediately; with an address that
+   * only times out, Gluster would block and report nothing.
+   */
+  public static final IpAddress UNROUTABLE = new IpAddress("255.255.255.255");
+
   public IpAddress {
     value = canonical(value);
   }

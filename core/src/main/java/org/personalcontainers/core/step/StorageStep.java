@@ -24,6 +24,7 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.VolumeId;
 
 /** Steps that change storage. A pool step names the peer that runs the Gluster command. */
@@ -129,6 +130,42 @@ public sealed interface StorageStep extends NodeStep {
           node,
           status ->
               withPool(status, expected, new TreeMap<>()).withVolumes(Fact.known(new TreeMap<>())));
+    }
+  }
+
+  /**
+   * Removes the former swarm and Gluster state of a lost node that was admitted again. Its brick
+   * directories are kept. The step is stale if the node has another peer UUID.
+   *
+   * @param peer empty if the cluster has no Gluster volumes
+   */
+  record ResetLostNode(NodeName node, Optional<PeerId> peer) implements StorageStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.of(StepLock.Kind.DOCKER), StepLock.of(StepLock.Kind.GLUSTERD));
+    }
+
+    @Override
+    public Impact impact() {
+      return Impact.DESTRUCTIVE;
+    }
+
+    @Override
+    public String action() {
+      return "leave the swarm and the Gluster pool from before the recovery, which stops the node's"
+          + " tasks (brick directories are kept)";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.update(
+          node,
+          status ->
+              peer.map(self -> withPool(status, self, new TreeMap<>()))
+                  .orElse(status)
+                  .withSwarm(Fact.known(new SwarmMembership.Inactive()))
+                  .withVolumes(Fact.known(new TreeMap<>()))
+                  .withMounts(Fact.known(new TreeMap<>())));
     }
   }
 
@@ -409,13 +446,15 @@ public sealed interface StorageStep extends NodeStep {
        * The volume has fewer copies afterwards, or the bricks could have data that no other has.
        */
       REPLICA,
+      /** The bricks are on the lost nodes of the running recovery, which is the approval. */
+      LOST_NODES,
       /** The bricks hold no data, or verified bricks have taken their place. */
       NONE
     }
 
     @Override
     public Impact impact() {
-      return loss == RemoveBricks.Loss.NONE ? Impact.DISRUPTIVE : Impact.DESTRUCTIVE;
+      return loss == RemoveBricks.Loss.REPLICA ? Impact.DESTRUCTIVE : Impact.DISRUPTIVE;
     }
 
     @Override

@@ -144,6 +144,30 @@ public sealed interface SwarmStep extends NodeStep {
     }
   }
 
+  /**
+   * Makes this swarm manager the only one. The swarm keeps its ID, services, secrets and networks.
+   * The step does nothing if the swarm has a leader.
+   */
+  record ForceNewSwarm(NodeName node, IpAddress advertise, SwarmId swarm) implements DaemonStep {
+    @Override
+    public Impact impact() {
+      return Impact.DISRUPTIVE;
+    }
+
+    @Override
+    public String action() {
+      return "become the only swarm manager, which restarts the tasks on this node";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      SwarmMembership manager =
+          new SwarmMembership.Member(
+              new SwarmNodeId("(unchanged)"), SwarmRole.MANAGER, Optional.of(swarm));
+      state.update(node, status -> status.withSwarm(Fact.known(manager)));
+    }
+  }
+
   /** Restarts a Docker daemon that rejected its certificates while the clock was wrong. */
   record RestartDocker(NodeName node) implements DaemonStep {
 

@@ -29,6 +29,7 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.PeerReplaced replaced -> Impact.DESTRUCTIVE;
       case LedgerEntry.DirectoryReplaced replaced -> Impact.DESTRUCTIVE;
       case LedgerEntry.SwarmPending pending -> Impact.SAFE;
+      case LedgerEntry.LostNodeCleared cleared -> Impact.SAFE;
       case LedgerEntry.SwarmCreated created -> Impact.SAFE;
       case LedgerEntry.PeerCreated created -> Impact.SAFE;
       case LedgerEntry.StorageKeyCreated _, LedgerEntry.StorageTlsChanged _ -> Impact.SAFE;
@@ -74,6 +75,7 @@ public record WriteLedger(LedgerEntry entry) implements Step {
               + ", abandoning swarm "
               + lost
               + ", which all nodes have left";
+      case LedgerEntry.LostNodeCleared(var node) -> "that " + node + " can join as a new node";
       case LedgerEntry.SwarmCreated(var id) -> "swarm ID " + id;
       case LedgerEntry.PeerCreated(var node, var id) -> "Gluster peer UUID " + id + " for " + node;
       case LedgerEntry.PeerReplaced(var node, var lost, var replacement) ->

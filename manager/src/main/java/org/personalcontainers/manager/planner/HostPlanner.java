@@ -24,12 +24,6 @@ import org.personalcontainers.core.step.HostStep;
 
 /** Plans the hosts file, firewall, glusterd unit and internal entry point of every node. */
 final class HostPlanner implements ResourcePlanner {
-  /**
-   * The hosts file address of a removed node that still has a brick. Gluster needs the name to
-   * resolve. Connections to this address fail immediately; with an address that only times out,
-   * Gluster would block and report nothing.
-   */
-  private static final IpAddress UNROUTABLE = new IpAddress("255.255.255.255");
 
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
@@ -39,9 +33,17 @@ final class HostPlanner implements ResourcePlanner {
       input
           .status(node.name())
           .ifPresentOrElse(
-              status -> compare(input, status, hosts, addresses, builder),
+              status -> compare(input, status, withOwnEntry(hosts, node), addresses, builder),
               () -> builder.addWaiting("node " + node.name(), node.name(), unreachable()));
     }
+  }
+
+  /** A lost node that was admitted again must still resolve its own name. */
+  private static SortedMap<NodeName, IpAddress> withOwnEntry(
+      SortedMap<NodeName, IpAddress> hosts, NodeSpec node) {
+    return node.address().equals(hosts.get(node.name()))
+        ? hosts
+        : SortedCopies.with(hosts, node.name(), node.address());
   }
 
   private static Reason unreachable() {
@@ -133,7 +135,7 @@ final class HostPlanner implements ResourcePlanner {
       PlanningInput input, SortedMap<NodeName, IpAddress> hosts) {
     TreeSet<IpAddress> addresses = new TreeSet<>(input.allowedAddresses());
     addresses.addAll(hosts.values());
-    addresses.remove(UNROUTABLE);
+    addresses.remove(IpAddress.UNROUTABLE);
     return SortedCopies.copy(addresses);
   }
 
@@ -160,12 +162,13 @@ final class HostPlanner implements ResourcePlanner {
     TreeMap<NodeName, IpAddress> hosts = new TreeMap<>();
     for (NodeName peer : input.ledger().peers().keySet()) {
       if (input.isRemoved(peer)) {
-        hosts.put(peer, UNROUTABLE);
+        hosts.put(peer, IpAddress.UNROUTABLE);
       } else if (!input.spec().nodes().containsKey(peer)) {
         retainEntry(input, peer, hosts);
       }
     }
     input.spec().nodes().values().forEach(node -> hosts.put(node.name(), node.address()));
+    input.ledger().lostNodes().forEach(node -> hosts.put(node, IpAddress.UNROUTABLE));
     return SortedCopies.copy(hosts);
   }
 

@@ -32,7 +32,8 @@ public final class Planner {
           new IngressCertificatePlanner(),
           new StackPlanner(),
           new GlusterPlanner(),
-          new LocalVolumePlanner());
+          new LocalVolumePlanner(),
+          new RecoveryPlanner());
 
   /** Returns the node that deploys stacks and creates their directories, if the swarm is known. */
   public static Optional<NodeName> deployingNode(PlanningInput input) {

@@ -141,6 +141,11 @@ public final class GlusterCliAdapter implements GlusterDaemon {
   }
 
   @Override
+  public DaemonResult killClients() {
+    return runLocal(peers::killClients);
+  }
+
+  @Override
   public DaemonResult create(
       VolumeName volume,
       List<BrickLocation> bricks,

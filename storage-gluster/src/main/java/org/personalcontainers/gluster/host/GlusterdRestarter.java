@@ -59,6 +59,13 @@ final class GlusterdRestarter {
     return restartAfter(List.of(find, List.of("sync", STATE_DIRECTORY), KILL_BRICKS), verify);
   }
 
+  /** Mount clients and the self-heal daemon are the same program. */
+  DaemonResult killClients() {
+    return succeeds(COMMAND_TIMEOUT, List.of("sh", "-c", "pkill -KILL -x glusterfs || [ $? = 1 ]"))
+        ? new DaemonResult.Done()
+        : new DaemonResult.Indeterminate("failed to kill the glusterfs processes");
+  }
+
   private boolean succeeds(Duration timeout, List<String> command) {
     return runner.run(timeout, command) instanceof CommandRunner.Exited(int exit, _, _)
         && exit == 0;

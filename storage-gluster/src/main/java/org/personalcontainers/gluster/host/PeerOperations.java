@@ -141,6 +141,10 @@ final class PeerOperations {
     };
   }
 
+  DaemonResult killClients() {
+    return restarter.killClients();
+  }
+
   private boolean hasNoVolumes() {
     return inspector.infos().ifKnown().filter(List::isEmpty).isPresent();
   }

@@ -23,11 +23,18 @@ public final class GlusterPlanner implements ResourcePlanner {
       return;
     }
     PoolView pool = new PoolView(input);
+    VolumeRecoveryPlanner recovery = new VolumeRecoveryPlanner(input, pool, builder);
+    if (recovery.awaitIsolation()) {
+      return;
+    }
+    recovery.detachLostPeers();
     new PeeringPlanner(input, pool, builder).plan();
     List<VolumeContext> contexts =
         volumes.stream().map(volume -> new VolumeContext(input, pool, volume)).toList();
     for (VolumeContext context : contexts) {
-      planVolume(context, builder);
+      if (!recovery.plan(context)) {
+        planVolume(context, builder);
+      }
       new MountPlanner(input, builder).plan(context);
     }
     contexts.forEach(context -> heal(context, builder));

@@ -52,6 +52,9 @@ final class PeeringPlanner {
 
   private void planMember(NodeName node) {
     Optional<NodeStatus> status = input.status(node);
+    if (input.ledger().lostNodes().contains(node)) {
+      return;
+    }
     if (input.isRemoved(node)) {
       builder.addWaiting(SUBJECT, node, removed(node));
       return;

@@ -225,7 +225,11 @@ final class PoolView {
       return Optional.of("glusterd on " + member + " to respond");
     }
     long up = 1 + connected(pool.get());
-    int size = 1 + pool.get().peers().size();
+    long size =
+        1
+            + pool.get().peers().keySet().stream()
+                .filter(id -> !input.ledger().isLostPeer(id))
+                .count();
     return up > size / 2
         ? Optional.empty()
         : Optional.of(
@@ -251,6 +255,7 @@ final class PoolView {
         .flatMap(volumeRecord -> ((VolumeRecord.Created) volumeRecord).bricks().stream())
         .flatMap(brick -> Optional.ofNullable(peer(brick.node())).stream())
         .forEach(all::add);
+    all.removeIf(input.ledger()::isLostPeer);
     return 2 * (1 + connected(known)) <= all.size();
   }
 

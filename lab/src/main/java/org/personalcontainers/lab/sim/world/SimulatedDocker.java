@@ -179,6 +179,26 @@ final class SimulatedDocker implements DockerDaemon {
   }
 
   @Override
+  public DaemonResult forceNewCluster(IpAddress advertise) {
+    return ifResponsive(
+        () -> {
+          if (!(machine.disks().swarmState instanceof SwarmState.Member member)
+              || member.raft().isEmpty()) {
+            return new DaemonResult.Rejected("This node is not a swarm manager");
+          }
+          if (cluster().ifKnown().isEmpty()) {
+            machine.addElapsed(3_700);
+            machine.effect(
+                "forced new swarm",
+                () ->
+                    machine.disks().swarmState =
+                        member.with(member.raft().get().onlyVoter(member.id())));
+          }
+          return new DaemonResult.Done();
+        });
+  }
+
+  @Override
   public DaemonResult leave() {
     return applyLocally(
         "left swarm",

@@ -174,6 +174,12 @@ final class SimulatedGluster implements GlusterDaemon {
   }
 
   @Override
+  public DaemonResult killClients() {
+    machine.effect("killed Gluster clients", machine.mounts()::crashClients);
+    return new DaemonResult.Done();
+  }
+
+  @Override
   public DaemonResult create(
       VolumeName volume,
       List<BrickLocation> bricks,

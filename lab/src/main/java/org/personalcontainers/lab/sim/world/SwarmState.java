@@ -72,6 +72,18 @@ sealed interface SwarmState {
       return new Raft(next(), without(voters, id), with(evicted, id), released);
     }
 
+    /** The other managers are evicted, and count as workers until they are removed. */
+    Raft onlyVoter(SwarmNodeId id) {
+      Raft raft = this;
+      for (SwarmNodeId other : without(voters, id)) {
+        raft = raft.evicting(other);
+        raft =
+            raft.with(
+                SwarmMembers.changed(raft.state(), other, node -> node.withRole(SwarmRole.WORKER)));
+      }
+      return raft;
+    }
+
     /** A membership change is a log entry too, so a replica without it is older. */
     private SwarmStatus next() {
       return new SwarmStatus(

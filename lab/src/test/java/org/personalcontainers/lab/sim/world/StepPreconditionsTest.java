@@ -91,6 +91,7 @@ class StepPreconditionsTest {
         new SwarmStep.InitSwarm(pi(1), address(1), SwarmStep.InitSwarm.DEFAULT_POOL),
         new SwarmStep.JoinSwarm(pi(1), address(1), SWARM, SwarmRole.MANAGER, pi(2), address(2)),
         new SwarmStep.AbandonJoin(pi(1)),
+        new SwarmStep.ForceNewSwarm(pi(1), address(1), SWARM),
         new SwarmStep.LeaveSwarm(pi(1), MEMBER),
         new SwarmStep.RestartDocker(pi(1)));
   }
@@ -127,6 +128,7 @@ class StepPreconditionsTest {
         new StorageStep.ResetPeer(pi(1), new PeerId("unknown"), new TreeSet<>()),
         new StorageStep.CompleteHandshake(pi(1), pi(2), new PeerId("unknown")),
         new StorageStep.ProbePeer(pi(1), pi(2), PEER),
+        new StorageStep.ResetLostNode(pi(1), Optional.of(PEER)),
         new StorageStep.CreateVolume(
             pi(1), DOCKER, List.of(location(1, 7)), 0, WorldFixture.options("on")),
         new StorageStep.DeleteIncompleteVolume(pi(1), DOCKER, VOLUME, location(1, 1)),
