@@ -2,6 +2,7 @@ package org.personalcontainers.agent.executor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
@@ -19,6 +21,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
@@ -43,19 +46,34 @@ final class GlusterPoolStepExecutor {
     return StepResults.ifKnown(
         gluster.pool(),
         pool ->
-            hasQuorum(pool)
+            hasQuorum(pool, Map.of()) || hasQuorum(pool, hosts())
                 ? execute(step, pool)
                 : StepResults.retry(
                     "this node is not connected to a majority of the Gluster nodes"));
   }
 
-  private static boolean hasQuorum(GlusterPool pool) {
+  private Map<NodeName, IpAddress> hosts() {
+    return host.status()
+        .ifKnown()
+        .<Map<NodeName, IpAddress>>map(HostStatus::hosts)
+        .orElse(Map.of());
+  }
+
+  /** Peers that the hosts file makes unreachable were removed from the cluster and have no vote. */
+  private static boolean hasQuorum(GlusterPool pool, Map<NodeName, IpAddress> hosts) {
+    List<String> removed =
+        hosts.keySet().stream()
+            .filter(name -> IpAddress.UNROUTABLE.equals(hosts.get(name)))
+            .map(NodeName::value)
+            .toList();
+    List<GlusterPeer> voters =
+        pool.peers().values().stream().filter(peer -> !removed.contains(peer.hostname())).toList();
     long peers =
-        pool.peers().values().stream()
+        voters.stream()
             .filter(peer -> peer.connection() == GlusterPeer.Connection.CONNECTED)
             .filter(peer -> peer.state() == GlusterPeer.State.IN_CLUSTER)
             .count();
-    return (peers + 1) * 2 > pool.peers().size() + 1;
+    return (peers + 1) * 2 > voters.size() + 1;
   }
 
   private StepResult execute(StorageStep.PoolStep step, GlusterPool pool) {

@@ -99,6 +99,7 @@ final class FaultInjector {
       case ScenarioEvent.SecondBootstrap bootstrap -> true;
       case ScenarioEvent.Edited edited -> true;
       case ScenarioEvent.Approved approved -> true;
+      case ScenarioEvent.MajorityLost _, ScenarioEvent.Recovered _ -> true;
     };
   }
 
@@ -156,6 +157,8 @@ final class FaultInjector {
       case ScenarioEvent.ManualChange manual -> change(manual);
       case ScenarioEvent.Edited edited -> operator.edit(edited.edit());
       case ScenarioEvent.Approved approved -> operator.approveAll();
+      case ScenarioEvent.MajorityLost lost -> loseMajority(lost);
+      case ScenarioEvent.Recovered recovered -> operator.recover(recovered);
     }
   }
 
@@ -196,6 +199,14 @@ final class FaultInjector {
         && safetyCheck.canLoseSwarmNode(node)) {
       context.recordFault(FaultKind.POWER_CUT, node);
       context.power().powerOffPermanently(machine);
+    }
+  }
+
+  /** The Raft model has one group, so the nodes return without their Raft state. */
+  private void loseMajority(ScenarioEvent.MajorityLost lost) {
+    for (NodeName node : lost.nodes()) {
+      powerCut(FaultKind.POWER_CUT, node, lost.downtime());
+      context.nodes().get(node).write(NodeDisk.EMPTY);
     }
   }
 

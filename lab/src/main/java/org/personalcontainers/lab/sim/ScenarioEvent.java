@@ -22,6 +22,12 @@ sealed interface ScenarioEvent {
   /** A node fails and is never repaired. */
   record PermanentFailure(NodeName node) implements ScenarioEvent {}
 
+  /** The operator recovers on the survivor, and gives up the lost nodes. */
+  record Recovered(NodeName survivor, SortedSet<NodeName> lost) implements ScenarioEvent {}
+
+  /** A majority fails at once. The nodes return with their swarm and Gluster state. */
+  record MajorityLost(SortedSet<NodeName> nodes, long downtime) implements ScenarioEvent {}
+
   record PowerCutAll(long downtime) implements ScenarioEvent {}
 
   record Reboot(NodeName node) implements ScenarioEvent {}

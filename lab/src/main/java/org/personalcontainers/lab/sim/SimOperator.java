@@ -1,13 +1,19 @@
 package org.personalcontainers.lab.sim;
 
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.reconciler.ClusterState;
 
 /** The simulated operator, who bootstraps the cluster, edits the spec and grants approvals. */
@@ -126,7 +132,42 @@ final class SimOperator {
 
   private void recover(SimManager manager) {
     recoveries++;
-    context.store().recover(manager.node());
+    context.store().recover(manager.node(), content -> content);
+  }
+
+  /** Makes the survivor the only Raft member, removes the lost nodes and starts the recovery. */
+  void recover(ScenarioEvent.Recovered event) {
+    recoveries++;
+    SimNode survivor = context.nodes().get(event.survivor());
+    for (SimNode other : context.nodes().all()) {
+      if (!other.equals(survivor)) {
+        other.manager().kill();
+        other.write(other.disk().with(RaftReplica.EMPTY));
+      }
+    }
+    context
+        .store()
+        .recover(
+            survivor,
+            content ->
+                new StoreContent(
+                    new TreeSet<>(Set.of(survivor.name())), recovered(content.state(), event)));
+  }
+
+  private static ClusterState recovered(ClusterState state, ScenarioEvent.Recovered event) {
+    TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(state.spec().nodes());
+    nodes.keySet().removeAll(event.lost());
+    ClusterState next =
+        state.withSpec(
+            new SpecEdit.ReplicasSet(nodes.size() < 3 ? 1 : 3)
+                .applyTo(state.spec().withNodes(nodes)));
+    for (NodeName node : event.lost()) {
+      next = next.withoutNode(node);
+    }
+    OperationTask task = new OperationTask.RecoverCluster(List.of(event.survivor()), event.lost());
+    Ledger ledger = next.ledger();
+    return next.with(
+        ledger.with(ledger.operations().withStarted(task, "operator", ledger.revision())));
   }
 
   /** Returns the operator's interventions since the bootstrap. */

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.NodeName;
@@ -62,11 +63,11 @@ final class SimRaft {
   }
 
   /** Starts a new epoch from the contents of this replica. */
-  void recover(SimNode node) {
+  void recover(SimNode node, UnaryOperator<StoreContent> change) {
     Saved saved = node.disk().replica().saved().orElseThrow();
     Position next = new Position(node.disk().replica().promised() + 1, saved.at().index() + 1);
     committed = next;
-    StoreContent content = saved.content();
+    StoreContent content = change.apply(saved.content());
     write(
         node,
         node.disk()

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.sim;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.spec.Availability;
@@ -12,6 +13,7 @@ import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 
 /** An operator's change to the spec. A change that no longer applies has no effect. */
@@ -81,6 +83,23 @@ sealed interface SpecEdit {
       TreeMap<NetworkName, NetworkSpec> networks = new TreeMap<>(spec.networks());
       networks.putIfAbsent(network.name(), network);
       return spec.toBuilder().networks(networks).build();
+    }
+  }
+
+  record ReplicasSet(int replicas) implements SpecEdit {
+    @Override
+    public ClusterSpec applyTo(ClusterSpec spec) {
+      TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
+      volumes.replaceAll(
+          (_, volume) ->
+              volume.toBuilder()
+                  .replicas(replicas)
+                  .arbiter(Optional.empty())
+                  .nodes(List.of())
+                  .build());
+      return spec.toBuilder()
+          .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
+          .build();
     }
   }
 
