@@ -77,7 +77,7 @@ final class CodecFactory {
       return ScalarCodecs.LONG;
     } else if (type == int.class || type == Integer.class) {
       return ScalarCodecs.INT;
-    } else if (type == boolean.class) {
+    } else if (type == boolean.class || type == Boolean.class) {
       return ScalarCodecs.BOOLEAN;
     } else if (type == Duration.class) {
       return ScalarCodecs.DURATION;

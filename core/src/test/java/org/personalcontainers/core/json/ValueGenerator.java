@@ -135,7 +135,7 @@ final class ValueGenerator {
       return random.nextInt(8) == 0 ? random.nextLong() : (long) random.nextInt(1000);
     } else if (type == int.class || type == Integer.class) {
       return 1 + random.nextInt(9);
-    } else if (type == boolean.class) {
+    } else if (type == boolean.class || type == Boolean.class) {
       return random.nextBoolean();
     } else if (type == Duration.class) {
       return Duration.ofMillis(1 + random.nextInt(100_000));
