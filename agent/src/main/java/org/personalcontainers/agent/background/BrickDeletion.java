@@ -3,24 +3,58 @@ package org.personalcontainers.agent.background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 
-/** Deletes a brick directory. The marker goes last, so that an interrupted job can continue. */
+/**
+ * Deletes a brick directory. What identifies the brick goes last, so that an interrupted job can
+ * continue.
+ */
 final class BrickDeletion {
   private BrickDeletion() {}
 
+  /** Returns why the directory was kept, or an empty string. */
   static String run(BackgroundJob.DeleteBrick job, JobContext context) throws IOException {
-    Path brick = Path.of(job.location().path().value());
+    BrickLocation location = job.location();
+    Path brick = Path.of(location.path().value());
     Path marker = Path.of(brick + ".id");
-    if (Files.exists(marker)
-        ? !Files.readString(marker).strip().equals(job.location().id().value())
-        : Files.exists(brick)) {
-      return brick + " was kept because it does not belong to the volume";
+    boolean adopted = location.adoptedPath().isPresent();
+    boolean marked =
+        !adopted
+            && Files.exists(marker)
+            && Files.readString(marker).strip().equals(location.id().value());
+    if (Files.exists(brick)) {
+      if (!marked && !(adopted && hasVolumeId(location, context))) {
+        return "%s on %s was kept because it does not belong to the volume"
+            .formatted(brick, location.node());
+      }
+      context.run("find", brick.toString(), "-xdev", "-mindepth", "1", "-delete");
+      // This fails for an adopted brick that is a mount point.
+      context.runner().run(Duration.ofMinutes(1), List.of("rmdir", brick.toString()));
+      context.run("sync", "--file-system", String.valueOf(brick.getParent()));
     }
-    context.run("rm", "-rf", "--one-file-system", "--", brick.toString());
-    context.run("sync");
-    Files.deleteIfExists(marker);
-    context.run("sync");
+    if (marked) {
+      Files.delete(marker);
+      context.run("sync", String.valueOf(brick.getParent()));
+    }
     return "";
+  }
+
+  private static boolean hasVolumeId(BrickLocation location, JobContext context)
+      throws IOException {
+    String attributes =
+        context.run(
+            "getfattr",
+            "--absolute-names",
+            "-d",
+            "-e",
+            "hex",
+            "-m",
+            "^trusted.glusterfs.volume-id$",
+            location.path().value());
+    String id = location.id().value();
+    return attributes.contains("=0x" + id.substring(id.indexOf('/') + 1).replace("-", ""));
   }
 }

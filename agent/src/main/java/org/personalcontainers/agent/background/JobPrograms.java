@@ -1,6 +1,8 @@
 package org.personalcontainers.agent.background;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import org.personalcontainers.agent.host.MountRemover;
 import org.personalcontainers.core.operation.BackgroundJob;
 
 /** Selects the program of each background job. */
@@ -11,6 +13,10 @@ final class JobPrograms {
   static String run(BackgroundJob job, JobContext context)
       throws IOException, InterruptedException {
     return switch (job) {
+      case BackgroundJob.UnmountVolume unmount -> {
+        new MountRemover(Path.of("/"), context.runner()).remove(unmount.sources());
+        yield "";
+      }
       case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
       case BackgroundJob.ChecksumBrick checksum -> BrickJobs.checksum(checksum, context);
       case BackgroundJob.IndexFiles index -> BrickJobs.index(index, context);

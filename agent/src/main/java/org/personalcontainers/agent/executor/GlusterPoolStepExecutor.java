@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.IpAddress;
@@ -81,6 +82,8 @@ final class GlusterPoolStepExecutor {
       case StorageStep.ProbePeer probe -> probe(probe, pool);
       case StorageStep.CreateVolume create -> create(create, pool);
       case StorageStep.DeleteIncompleteVolume delete -> deleteIncomplete(delete);
+      case StorageStep.DeleteVolume delete ->
+          withVolume(delete.volume(), delete.expected(), this::stopAndDelete);
       case StorageStep.SetVolumeOptions set ->
           withVolume(set.volume(), set.expected(), volume -> setOptions(set, volume));
       case StorageStep.StartVolume start ->
@@ -261,6 +264,15 @@ final class GlusterPoolStepExecutor {
     return actual.entrySet().containsAll(step.options().entrySet())
         ? StepResults.done()
         : StepResults.from(gluster.set(step.volume(), step.options()));
+  }
+
+  private StepResult stopAndDelete(GlusterVolume volume) {
+    DaemonResult stopped =
+        volume.state() == GlusterVolume.State.STARTED
+            ? gluster.stop(volume.name())
+            : new DaemonResult.Done();
+    return StepResults.from(
+        stopped instanceof DaemonResult.Done ? gluster.delete(volume.name()) : stopped);
   }
 
   private StepResult start(GlusterVolume volume) {

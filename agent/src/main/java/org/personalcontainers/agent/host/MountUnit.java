@@ -218,7 +218,7 @@ record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> 
         .formatted(unitValue(directory), unitValue(mountPoint));
   }
 
-  private String dockerDropIn() {
+  String dockerDropIn() {
     return "docker.service.d/personal-containers-" + escaped() + ".conf";
   }
 

@@ -28,6 +28,7 @@ public final class NodeCommands implements CommandGroup {
         new NodeLabelCommand(),
         new NodeDrainCommand(),
         new NodeActivateCommand(),
+        new NodeSafeCommand(),
         new NodeRemoveCommand());
   }
 }

@@ -2,6 +2,7 @@ package org.personalcontainers.cli.operation;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.LongPoller;
 import org.personalcontainers.cli.change.ProgressDisplay;
@@ -33,13 +34,25 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
    * canceled, 4 if an approval was not given, and 5 if it needs a manual action.
    */
   public ExitCode watch(OperationId id) {
-    OperationList.Item last = follow(id);
+    return report(follow(id));
+  }
+
+  /** Like {@link #watch}, but grants the approval for what the user has already confirmed. */
+  public ExitCode watchConfirmed(OperationId id, String consequence) {
+    return report(follow(id, approval -> approval.text().endsWith(consequence)));
+  }
+
+  private ExitCode report(OperationList.Item last) {
     OperationText.print(last, OperationText.result(last), args, console);
     return exitCode(last);
   }
 
   /** Returns the operation when it has ended or cannot continue without the user. */
   public OperationList.Item follow(OperationId id) {
+    return follow(id, _ -> false);
+  }
+
+  private OperationList.Item follow(OperationId id, Predicate<ApprovalList.Approval> confirmed) {
     ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.of(args));
     String resumeHint =
         "The operation continues in the background. To resume watching, run: "
@@ -60,8 +73,10 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
           progress.show(List.of());
           return item;
         }
-        progress.show(OperationText.progress(item));
-        if (!approve(item, progress)
+        if (!waitsFor(item, PlanResponse.Kind.APPROVAL)) {
+          progress.show(OperationText.progress(item));
+        }
+        if (!approve(item, progress, confirmed)
             || (unchanged && waitsFor(item, PlanResponse.Kind.MANUAL_ACTION))) {
           return item;
         }
@@ -70,20 +85,24 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
   }
 
   /** Returns false if an approval is needed and was not given. */
-  private boolean approve(OperationList.Item item, ProgressDisplay progress) {
+  private boolean approve(
+      OperationList.Item item,
+      ProgressDisplay progress,
+      Predicate<ApprovalList.Approval> confirmed) {
     List<ApprovalId> needed =
         item.waiting().stream().flatMap(wait -> wait.approval().stream()).toList();
     if (needed.isEmpty()) {
       return true;
     }
     if (!console.isTerminal() && !CliOptions.isSet(args, CliOptions.YES)) {
+      progress.show(OperationText.progress(item));
       return false;
     }
     ApprovalPrompt prompt = new ApprovalPrompt(client, args, console);
     for (ApprovalList.Approval approval : prompt.list()) {
       if (needed.contains(approval.id()) && approval.state() == ApprovalList.State.PENDING) {
         progress.show(List.of());
-        if (!prompt.confirm(approval)) {
+        if (!confirmed.test(approval) && !prompt.confirm(approval)) {
           return false;
         }
         prompt.approve(approval);

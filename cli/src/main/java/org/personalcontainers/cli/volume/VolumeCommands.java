@@ -18,6 +18,6 @@ public final class VolumeCommands implements CommandGroup {
 
   @Override
   public List<CliCommand> commands() {
-    return List.of(new VolumeListCommand(), new VolumeStatusCommand());
+    return List.of(new VolumeListCommand(), new VolumeStatusCommand(), new VolumeRemoveCommand());
   }
 }

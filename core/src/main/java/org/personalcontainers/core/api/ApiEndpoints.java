@@ -127,6 +127,19 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .parameters(APPROVAL)
           .returns(ApprovalList.Approval.class);
+  public static final ApiEndpoint<NoBody, VolumeDeletion> DELETE_VOLUME =
+      declare(
+              "DELETE",
+              "/v1/volumes/{volume}",
+              "Start an operation that deletes a volume and its files after an approval; 409 if the volume is in cluster.yml or in use")
+          .role(ADMIN)
+          .parameters(ApiParameters.VOLUME, DRY_RUN)
+          .returns(VolumeDeletion.class);
+  public static final ApiEndpoint<NoBody, NodeSafety> CHECK_NODE_SAFETY =
+      declare("GET", "/v1/nodes/{node}/safety", "Check whether a node can be powered off now")
+          .role(VIEWER)
+          .parameters(NODE)
+          .returns(NodeSafety.class);
   public static final ApiEndpoint<NoBody, OperationList> LIST_OPERATIONS =
       declare("GET", "/v1/operations", "List the running and the most recent operations")
           .role(VIEWER)

@@ -11,11 +11,15 @@ import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.VolumeName;
 
 /** The path and query parameters of {@link ApiEndpoints}. */
 public final class ApiParameters {
   public static final ApiParameter<NodeName> NODE =
       new ApiParameter<>("node", NodeName.class, "Node name", "to list nodes, run: pcctl node ls");
+  public static final ApiParameter<VolumeName> VOLUME =
+      new ApiParameter<>(
+          "volume", VolumeName.class, "Volume name", "to list volumes, run: pcctl volume ls");
   public static final ApiParameter<StackName> STACK =
       new ApiParameter<>(
           "stack", StackName.class, "Stack name", "to list stacks, run: pcctl stack ls");

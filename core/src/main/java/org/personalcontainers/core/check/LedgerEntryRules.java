@@ -7,6 +7,7 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
@@ -42,11 +43,9 @@ final class LedgerEntryRules {
               .operations()
               .conflictWith(task)
               .ifPresent(other -> createdTwice(step, "operation " + other.id() + " is running"));
-      case LedgerEntry.OperationFinished finished -> {
-        if (!context.ledger().operations().isRunning(finished.id())) {
-          notRecorded(step, "the operation is not running");
-        }
-      }
+      case LedgerEntry.OperationFinished finished -> requireRunning(step, finished.id());
+      case LedgerEntry.OperationApproved approved -> requireRunning(step, approved.id());
+      case LedgerEntry.VolumeDeleted deleted -> {} // See OperationRules.
       case LedgerEntry.SwarmPending pending -> {
         if (!(context.ledger().swarm() instanceof SwarmRecord.NotCreated)) {
           createdTwice(step, "the swarm is already recorded as " + context.ledger().swarm());
@@ -329,5 +328,11 @@ final class LedgerEntryRules {
 
   private void idMismatch(WriteLedger step, String message) {
     violations.add(PlanInvariant.ID_MISMATCH, step, message);
+  }
+
+  private void requireRunning(WriteLedger step, OperationId id) {
+    if (!context.ledger().operations().isRunning(id)) {
+      notRecorded(step, "the operation is not running");
+    }
   }
 }

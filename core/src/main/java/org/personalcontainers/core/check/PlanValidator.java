@@ -46,7 +46,7 @@ public final class PlanValidator {
     new LedgerRules(context, violations).check(step);
     new StorageTlsRules(context, violations).check(step);
     new ApprovalRules(context, violations).check(step);
-    new JobRules(context, violations).check(step);
+    new OperationRules(context, violations).check(step);
     new QuorumPreservationRules(context, violations).check(step);
     switch (step) {
       case NodeStep nodeStep -> checkNodeStep(nodeStep);

@@ -52,6 +52,8 @@ final class StorageRules {
           new PeerProbeRules(context, violations).check(probe, status);
       case StorageStep.CreateVolume create -> checkCreate(create, status);
       case StorageStep.DeleteIncompleteVolume delete -> checkDelete(delete, status);
+      case StorageStep.DeleteVolume delete ->
+          requireVolume(delete, status, delete.volume(), delete.expected());
       case StorageStep.SetVolumeOptions set ->
           requireVolume(set, status, set.volume(), set.expected());
       case StorageStep.StartVolume start ->

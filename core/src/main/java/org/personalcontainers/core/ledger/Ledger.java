@@ -328,6 +328,21 @@ public record Ledger(
         lost);
   }
 
+  Ledger without(VolumeName volume) {
+    return new Ledger(
+        cluster,
+        revision,
+        swarm,
+        peers,
+        ranges,
+        SortedCopies.without(volumes, volume),
+        approvals,
+        removed,
+        operations,
+        storageTls,
+        lost);
+  }
+
   public Ledger with(Operations updated) {
     return new Ledger(
         cluster,

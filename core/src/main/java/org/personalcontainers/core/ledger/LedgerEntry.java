@@ -21,6 +21,15 @@ public sealed interface LedgerEntry {
   /** Starts an operation that follows from the spec. See {@code OperationSteps.start}. */
   record OperationStarted(OperationTask task) implements LedgerEntry {}
 
+  /**
+   * The operator approved the rest of an operation. Unlike the approval of a step, this does not
+   * expire.
+   */
+  record OperationApproved(OperationId id, String consequence) implements LedgerEntry {}
+
+  /** The volume and its bricks are deleted, so its name can be reused. */
+  record VolumeDeleted(VolumeName volume) implements LedgerEntry {}
+
   record OperationFinished(OperationId id, Operation.State state, Optional<String> message)
       implements LedgerEntry {}
 

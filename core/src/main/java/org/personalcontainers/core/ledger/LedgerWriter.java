@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.spec.NodeName;
@@ -27,7 +29,12 @@ public final class LedgerWriter {
   public static Outcome write(Ledger ledger, LedgerEntry entry) {
     return switch (entry) {
       case LedgerEntry.OperationStarted started -> startOperation(ledger, started.task());
-      case LedgerEntry.OperationFinished finished -> finishOperation(ledger, finished);
+      case LedgerEntry.OperationApproved approved ->
+          updateOperation(ledger, approved.id(), Operation::withApproval);
+      case LedgerEntry.VolumeDeleted deleted -> written(ledger.without(deleted.volume()));
+      case LedgerEntry.OperationFinished(var id, var state, var message) ->
+          updateOperation(
+              ledger, id, running -> running.finished(state, message, ledger.revision()));
       case LedgerEntry.SwarmPending pending -> recordSwarmPending(ledger, pending);
       case LedgerEntry.SwarmMoved moved -> moveSwarm(ledger, moved);
       case LedgerEntry.SwarmAbandoned abandoned -> abandonSwarm(ledger, abandoned);
@@ -65,14 +72,14 @@ public final class LedgerWriter {
                     ledger.with(operations.withStarted(task, Operation.SPEC, ledger.revision()))));
   }
 
-  private static Outcome finishOperation(Ledger ledger, LedgerEntry.OperationFinished entry) {
+  private static Outcome updateOperation(
+      Ledger ledger, OperationId id, UnaryOperator<Operation> change) {
     return ledger
         .operations()
-        .get(entry.id())
+        .get(id)
         .filter(Operation::isRunning)
-        .map(running -> running.finished(entry.state(), entry.message(), ledger.revision()))
-        .map(finished -> written(ledger.with(ledger.operations().with(finished))))
-        .orElseGet(() -> rejected("operation " + entry.id() + " is not running"));
+        .map(running -> written(ledger.with(ledger.operations().with(change.apply(running)))))
+        .orElseGet(() -> rejected("operation " + id + " is not running"));
   }
 
   private static Outcome recordSwarmPending(Ledger ledger, LedgerEntry.SwarmPending entry) {

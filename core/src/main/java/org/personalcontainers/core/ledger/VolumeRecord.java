@@ -10,6 +10,17 @@ import org.personalcontainers.core.status.VolumeId;
 
 /** The creation state of a volume. */
 public sealed interface VolumeRecord {
+  /** Returns all recorded bricks or local directories, whether they are created or pending. */
+  default List<BrickLocation> directories() {
+    return switch (this) {
+      case Pending pending -> pending.bricks();
+      case Created created -> created.allBricks().toList();
+      case Local local ->
+          Stream.concat(local.created().values().stream(), local.pending().values().stream())
+              .toList();
+    };
+  }
+
   /** The volume will be created from exactly these bricks. */
   record Pending(List<BrickLocation> bricks) implements VolumeRecord {
     public Pending {

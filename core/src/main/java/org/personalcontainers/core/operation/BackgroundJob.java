@@ -5,6 +5,7 @@ import java.util.stream.IntStream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.MountStatus;
 
 /**
  * A long-running program that an agent runs for an operation. It must be safe to run again after it
@@ -13,6 +14,23 @@ import org.personalcontainers.core.spec.VolumeName;
 public sealed interface BackgroundJob {
   /** Returns an imperative phrase, such as "delete /data/brick-1". */
   String description();
+
+  /**
+   * Unmounts a volume and removes its mount units. Fails if it is in use.
+   *
+   * @param sources the Gluster volume and the brick directories
+   */
+  record UnmountVolume(VolumeName volume, List<MountStatus.Source> sources)
+      implements BackgroundJob {
+    public UnmountVolume {
+      sources = List.copyOf(sources);
+    }
+
+    @Override
+    public String description() {
+      return "unmount volume " + volume;
+    }
+  }
 
   /** Deletes a brick directory of a deleted volume, and its marker. */
   record DeleteBrick(VolumeName volume, BrickLocation location) implements BackgroundJob {

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param message the result, or why it failed
  * @param revision the spec revision at the last change of the state
  * @param retried whether the user has allowed the planner to start the task again
+ * @param approved whether the operator has approved its destructive steps
  * @param startedAt set by the leader when it commits the operation; planners must not use it
  */
 public record Operation(
@@ -20,6 +21,7 @@ public record Operation(
     Optional<String> message,
     long revision,
     boolean retried,
+    boolean approved,
     Optional<Instant> startedAt,
     Optional<Instant> finishedAt) {
   /** The requester of operations that follow from the spec. */
@@ -51,12 +53,26 @@ public record Operation(
 
   public Operation finished(State result, Optional<String> newMessage, long atRevision) {
     return new Operation(
-        id, task, result, requestedBy, newMessage, atRevision, retried, startedAt, finishedAt);
+        id,
+        task,
+        result,
+        requestedBy,
+        newMessage,
+        atRevision,
+        retried,
+        approved,
+        startedAt,
+        finishedAt);
   }
 
   public Operation withRetry() {
     return new Operation(
-        id, task, state, requestedBy, message, revision, true, startedAt, finishedAt);
+        id, task, state, requestedBy, message, revision, true, approved, startedAt, finishedAt);
+  }
+
+  public Operation withApproval() {
+    return new Operation(
+        id, task, state, requestedBy, message, revision, retried, true, startedAt, finishedAt);
   }
 
   /** Sets the times that are missing. */
@@ -69,6 +85,7 @@ public record Operation(
         message,
         revision,
         retried,
+        approved,
         startedAt.or(() -> Optional.of(now)),
         isRunning() ? finishedAt : finishedAt.or(() -> Optional.of(now)));
   }

@@ -76,6 +76,7 @@ public record Operations(List<Operation> all) {
             Optional.empty(),
             revision,
             false,
+            false,
             Optional.empty(),
             Optional.empty()));
     return new Operations(updated);

@@ -3,10 +3,12 @@ package org.personalcontainers.core.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -40,11 +42,57 @@ public final class NodeOutageSafetyCheck {
     }
   }
 
+  /** Counts a Raft voter as available if its node is reachable. */
   public static Result checkNodeLoss(PlanningInput input, NodeName node) {
+    return checkNodeLoss(input, node, input.raftMembers(), input.statuses().keySet());
+  }
+
+  /**
+   * Checks the quorum of Raft, of the swarm and of each volume, and the running operations.
+   *
+   * @param available the nodes whose manager is known to respond
+   */
+  public static Result checkNodeLoss(
+      PlanningInput input, NodeName node, Set<NodeName> voters, Set<NodeName> available) {
     List<String> reasons = new ArrayList<>();
+    long remaining =
+        voters.stream().filter(voter -> !voter.equals(node) && available.contains(voter)).count();
+    if (voters.contains(node) && remaining <= voters.size() / 2) {
+      reasons.add(
+          "without %s, only %d of %d Raft voters are reachable"
+              .formatted(node, remaining, voters.size()));
+    }
     checkManagers(input, node, reasons);
     checkVolumes(input, node, reasons);
+    input.ledger().operations().running().stream()
+        .filter(operation -> uses(input, operation, node))
+        .forEach(
+            operation ->
+                reasons.add(
+                    "operation %s (%s) is running on %s"
+                        .formatted(operation.id(), operation.task().description(), node)));
     return reasons.isEmpty() ? new Result.Safe() : new Result.Unsafe(reasons);
+  }
+
+  /** A node that is already unreachable takes part in no operation. */
+  private static boolean uses(PlanningInput input, Operation operation, NodeName node) {
+    boolean hasDirectory =
+        operation
+            .task()
+            .volume()
+            .map(input.ledger().volumes()::get)
+            .map(
+                record ->
+                    record.directories().stream().anyMatch(brick -> brick.node().equals(node)))
+            .orElse(true);
+    return input
+        .status(node)
+        .filter(
+            status ->
+                hasDirectory
+                    || status.jobs().stream()
+                        .anyMatch(job -> job.id().operation().equals(operation.id())))
+        .isPresent();
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.plan;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -69,6 +71,18 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
     waitFor(new Reason.InProgress(operation.id(), phase, done, total));
   }
 
+  /**
+   * Returns whether the operator has approved the operation, and otherwise requests the approval.
+   *
+   * @param consequence what is lost, as a phrase that can follow "may"
+   */
+  public boolean awaitApproval(String consequence) {
+    if (!operation.approved()) {
+      add(new WriteLedger(new LedgerEntry.OperationApproved(operation.id(), consequence)));
+    }
+    return operation.approved();
+  }
+
   public void succeed(String message) {
     finish(Operation.State.SUCCEEDED, message);
   }
@@ -110,5 +124,28 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
           fail("cannot " + job.description() + " on " + node + ": " + message);
     }
     return Optional.empty();
+  }
+
+  /** A job and the node that runs it. */
+  public record NodeJob(NodeName node, String name, BackgroundJob job) {}
+
+  /** Like {@link #awaitJob}, for jobs that run in parallel. Progress counts the finished ones. */
+  public Optional<List<String>> awaitJobs(String phase, List<NodeJob> jobs) {
+    List<String> results = new ArrayList<>();
+    for (NodeJob each : jobs) {
+      switch (job(each.node(), each.name(), each.job())) {
+        case JobStatus.Succeeded(String result) -> results.add(result);
+        case JobStatus.Running _ -> {}
+        case JobStatus.Failed(String message) -> {
+          fail("cannot " + each.job().description() + " on " + each.node() + ": " + message);
+          return Optional.empty();
+        }
+      }
+    }
+    if (results.size() < jobs.size()) {
+      progress(phase, results.size(), jobs.size());
+      return Optional.empty();
+    }
+    return Optional.of(results);
   }
 }

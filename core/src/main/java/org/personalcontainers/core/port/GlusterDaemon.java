@@ -62,7 +62,10 @@ public interface GlusterDaemon {
       int arbiters,
       SortedMap<String, String> options);
 
-  /** Deletes a volume that was never started. The bricks keep their volume-id xattr. */
+  /** Stops a started volume and its bricks. */
+  DaemonResult stop(VolumeName volume);
+
+  /** Deletes a volume that is not started. The bricks keep their volume-id xattr. */
   DaemonResult delete(VolumeName volume);
 
   DaemonResult set(VolumeName volume, SortedMap<String, String> options);

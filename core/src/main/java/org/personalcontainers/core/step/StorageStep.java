@@ -267,6 +267,19 @@ public sealed interface StorageStep extends NodeStep {
     }
   }
 
+  /** Stops and deletes a volume, for an approved operation. The files remain in the bricks. */
+  record DeleteVolume(NodeName node, VolumeName volume, VolumeId expected) implements PoolStep {
+    @Override
+    public String action() {
+      return "stop and delete volume " + volume;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateVolumes(all -> SortedCopies.without(all, volume));
+    }
+  }
+
   record SetVolumeOptions(
       NodeName node, VolumeName volume, VolumeId expected, SortedMap<String, String> options)
       implements PoolStep {

@@ -23,6 +23,8 @@ public record WriteLedger(LedgerEntry entry) implements Step {
     return switch (entry) {
       case LedgerEntry.OperationStarted(var task) ->
           task.needsApproval() ? Impact.DESTRUCTIVE : Impact.SAFE;
+      case LedgerEntry.OperationApproved approved -> Impact.DESTRUCTIVE;
+      case LedgerEntry.VolumeDeleted deleted -> Impact.SAFE;
       case LedgerEntry.OperationFinished finished -> Impact.SAFE;
       case LedgerEntry.SwarmMoved moved -> Impact.DESTRUCTIVE;
       case LedgerEntry.SwarmAbandoned abandoned -> Impact.DESTRUCTIVE;
@@ -46,7 +48,9 @@ public record WriteLedger(LedgerEntry entry) implements Step {
 
   @Override
   public String description() {
-    return "cluster: record " + describeEntry();
+    return entry instanceof LedgerEntry.OperationApproved(var id, String consequence)
+        ? "operation " + id + ": " + consequence
+        : "cluster: record " + describeEntry();
   }
 
   /**
@@ -64,6 +68,9 @@ public record WriteLedger(LedgerEntry entry) implements Step {
   private String describeEntry() {
     return switch (entry) {
       case LedgerEntry.OperationStarted(var task) -> "a new operation: " + task.description();
+      case LedgerEntry.OperationApproved(var id, var consequence) ->
+          "that operation " + id + " may " + consequence;
+      case LedgerEntry.VolumeDeleted(var volume) -> "that volume " + volume + " was deleted";
       case LedgerEntry.OperationFinished(var id, var state, var message) ->
           "operation " + id + " as " + state.name().toLowerCase(Locale.ROOT);
       case LedgerEntry.SwarmPending(var node) -> "that the swarm will be created on " + node;

@@ -64,6 +64,7 @@ public final class DrillCommand implements Callable<Integer> {
       List.of(
           new BusyHealDrill(),
           new BusyHourDrill(),
+          new DeleteVolumeDrill(),
           new HealthyLoadDrill(),
           new KilledBootstrapDrill(),
           new HostileNetworkDrill(),

@@ -207,7 +207,7 @@ record PackageDependencies(String root) {
                   "manager.store")),
           Map.entry(
               "manager.operation",
-              Set.of("manager.cluster", "manager.preview", "manager.reconciler")),
+              Set.of("manager.cluster", "manager.preview", "manager.reconciler", "manager.stack")),
           Map.entry("manager.usage", Set.of()),
           Map.entry(
               "manager.registry",

@@ -104,6 +104,7 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new EventEndpoints(context).all());
     routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new OperationEndpoints(context).all());
+    routes.add(new NodeSafetyEndpoint(context, dependencies.tasks(), dependencies.self()).route());
     routes.addAll(new SpecEndpoints(context).all());
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
     routes.addAll(

@@ -7,6 +7,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.operation.OperationService;
+import org.personalcontainers.manager.operation.VolumeDeletionService;
 
 /** Endpoints for long-running operations. */
 record OperationEndpoints(ApiContext context) {
@@ -14,6 +15,11 @@ record OperationEndpoints(ApiContext context) {
     OperationService operations = new OperationService(context);
     return List.of(
         ApiRoute.of(ApiEndpoints.LIST_OPERATIONS, _ -> operations.list()),
+        ApiRoute.of(
+            ApiEndpoints.DELETE_VOLUME,
+            request ->
+                new VolumeDeletionService(context)
+                    .delete(request, request.path(ApiParameters.VOLUME))),
         ApiRoute.of(ApiEndpoints.GET_OPERATION, this::get),
         ApiRoute.of(
             ApiEndpoints.CANCEL_OPERATION,

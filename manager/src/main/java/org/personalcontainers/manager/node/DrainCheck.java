@@ -66,9 +66,13 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
     return desired == Availability.ACTIVE;
   }
 
+  PinnedServices pinnedServices() {
+    return new PinnedServices(
+        membersOfNode().toList(), others().filter(this::acceptsTasks).toList());
+  }
+
   private List<PlanResponse.Wait> stoppedServiceWarnings(ApiContext context) {
-    PinnedServices pinned =
-        new PinnedServices(membersOfNode().toList(), others().filter(this::acceptsTasks).toList());
+    PinnedServices pinned = pinnedServices();
     StackRepository stackRepository = StackRepository.of(context);
     List<PlanResponse.Wait> warnings = new ArrayList<>();
     context

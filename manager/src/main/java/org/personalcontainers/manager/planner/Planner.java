@@ -10,6 +10,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.gluster.plan.GlusterPlanner;
 import org.personalcontainers.gluster.plan.LocalVolumePlanner;
 import org.personalcontainers.gluster.plan.StorageTlsPlanner;
+import org.personalcontainers.gluster.plan.VolumeDeletionPlanner;
 
 /**
  * Compares the spec with the observed state and returns the steps that can run now, and the reason
@@ -31,6 +32,7 @@ public final class Planner {
           new MacvlanRoutePlanner(),
           new IngressCertificatePlanner(),
           new StackPlanner(),
+          new VolumeDeletionPlanner(),
           new GlusterPlanner(),
           new LocalVolumePlanner(),
           new RecoveryPlanner());

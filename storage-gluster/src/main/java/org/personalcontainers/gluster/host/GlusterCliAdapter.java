@@ -155,6 +155,11 @@ public final class GlusterCliAdapter implements GlusterDaemon {
   }
 
   @Override
+  public DaemonResult stop(VolumeName volume) {
+    return runPoolWide(() -> volumes.stop(volume));
+  }
+
+  @Override
   public DaemonResult delete(VolumeName volume) {
     return runPoolWide(() -> volumes.delete(volume));
   }

@@ -114,6 +114,10 @@ final class VolumeOperations {
         "the volume was created, but setting its options failed: " + reason);
   }
 
+  DaemonResult stop(VolumeName volume) {
+    return gluster.run(TIMEOUT, "volume", "stop", volume.value()).toResult();
+  }
+
   /** Gluster rejects this for a started volume. */
   DaemonResult delete(VolumeName volume) {
     return gluster.run(TIMEOUT, "volume", "delete", volume.value()).toResult();

@@ -50,7 +50,8 @@ public final class GlusterPlanner implements ResourcePlanner {
 
   private static void reportUnlisted(PlanningInput input, PlanBuilder builder) {
     for (VolumeName volume : input.ledger().volumes().keySet()) {
-      if (!input.spec().storage().volumes().containsKey(volume)) {
+      if (!input.spec().storage().volumes().containsKey(volume)
+          && input.ledger().operations().runningOn(volume).isEmpty()) {
         builder.addWaiting("volume " + volume, new Reason.Unmanaged());
       }
     }

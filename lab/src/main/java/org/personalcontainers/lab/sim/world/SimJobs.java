@@ -11,6 +11,7 @@ import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.spec.SortedCopies;
 
 /** The background jobs of a machine. A job takes a few seconds, and has its effect at the end. */
 final class SimJobs {
@@ -27,6 +28,7 @@ final class SimJobs {
 
   private JobStatus run(BackgroundJob job) {
     return switch (job) {
+      case BackgroundJob.UnmountVolume unmount -> unmount(unmount);
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
       case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
       case BackgroundJob.IndexFiles _ -> new JobStatus.Succeeded("");
@@ -66,6 +68,20 @@ final class SimJobs {
 
   void powerOff() {
     running.clear();
+  }
+
+  private JobStatus unmount(BackgroundJob.UnmountVolume job) {
+    machine
+        .disks()
+        .units
+        .forEach(
+            (point, unit) -> {
+              if (job.sources().contains(unit.source())) {
+                machine.mounts().unmount(point);
+                machine.disks().units = SortedCopies.without(machine.disks().units, point);
+              }
+            });
+    return new JobStatus.Succeeded("");
   }
 
   private JobStatus deleteBrick(BackgroundJob.DeleteBrick job) {

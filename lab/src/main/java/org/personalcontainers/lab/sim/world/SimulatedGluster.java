@@ -189,6 +189,11 @@ final class SimulatedGluster implements GlusterDaemon {
   }
 
   @Override
+  public DaemonResult stop(VolumeName volume) {
+    return onVolume(volume, _ -> commands.stop(volume));
+  }
+
+  @Override
   public DaemonResult delete(VolumeName volume) {
     return onVolume(volume, definition -> commands.delete(volume, definition));
   }

@@ -134,6 +134,7 @@ class StepPreconditionsTest {
         new StorageStep.DeleteIncompleteVolume(pi(1), DOCKER, VOLUME, location(1, 1)),
         new StorageStep.SetVolumeOptions(pi(1), DOCKER, VOLUME, WorldFixture.options("off")),
         new StorageStep.StartVolume(pi(1), DOCKER, VOLUME),
+        new StorageStep.DeleteVolume(pi(1), DOCKER, VOLUME),
         new StorageStep.StartBrick(pi(1), DOCKER, VOLUME),
         new StorageStep.ReplaceBrick(
             pi(1), DOCKER, VOLUME, location(1, 1), location(1, 2), Loss.REPLICA),

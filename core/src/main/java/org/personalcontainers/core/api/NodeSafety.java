@@ -1,0 +1,24 @@
+package org.personalcontainers.core.api;
+
+import java.util.List;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
+
+/**
+ * Whether the cluster keeps working while a node is off.
+ *
+ * @param reasons why it is not safe
+ * @param pinnedServices the services that cannot move to another node; they do not affect {@code
+ *     safe}
+ */
+public record NodeSafety(
+    NodeName node, boolean safe, List<String> reasons, List<Service> pinnedServices) {
+  public NodeSafety {
+    reasons = List.copyOf(reasons);
+    pinnedServices = List.copyOf(pinnedServices);
+  }
+
+  /** A service that stops while the node is off. */
+  public record Service(StackName stack, ServiceName service) {}
+}
