@@ -10,9 +10,11 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
+import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.RecoveryDiagnosis;
 import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.json.JsonCodec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,7 +29,7 @@ final class ClusterRecoverCommand implements CliCommand {
 
   @Override
   public String summary() {
-    return "Resume after a manager was restored from an old disk image";
+    return "Recover from lost managers, lost Raft logs or an old disk image";
   }
 
   @Override
@@ -36,11 +38,12 @@ final class ClusterRecoverCommand implements CliCommand {
             this,
             "pcctl cluster recover [--yes] [--dry-run] [OPTIONS]",
             List.of(
-                "If a manager starts with outdated cluster data and no other manager has a newer"
-                    + " copy,",
-                "the manager makes no changes to the cluster until you run this command.",
-                "The cluster then returns to the older cluster.yml; changes made after the disk"
-                    + " image was taken are lost."),
+                "Diagnoses the cluster, shows what would be lost, and asks for confirmation. Run it on a manager node.",
+                "",
+                "If most managers are gone for good, it removes all nodes that do not respond.",
+                "The swarm and the volumes continue on the remaining nodes.",
+                "If the Raft logs are lost or damaged, it rebuilds the cluster state from the last export.",
+                "If the only manager was restored from an old disk image, it resumes from the older state."),
             List.of("pcctl cluster recover --dry-run", "pcctl cluster recover"))
         .addOption(CliOptions.yes())
         .addOption(CliOptions.dryRun())
@@ -51,27 +54,57 @@ final class ClusterRecoverCommand implements CliCommand {
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
-
-    JsonCodec<RecoveryResult> codec = JsonCodec.of(RecoveryResult.class);
+    boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      RecoveryResult preview = client.send(ApiEndpoints.RECOVER.call().dryRun());
-      console.warn(
-          "the nodes have seen revision %d, but the manager has revision %d; the changes in between will be lost"
-              .formatted(preview.highestSeenRevision(), preview.revision()));
-      if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        new ResponseOutput<>(codec, preview, List.of()).print(console.out(), format);
+      RecoveryDiagnosis diagnosis = client.send(ApiEndpoints.DIAGNOSE_RECOVERY);
+      RecoveryText text = new RecoveryText(diagnosis);
+      ResponseOutput<RecoveryDiagnosis> output =
+          new ResponseOutput<>(JsonCodec.large(RecoveryDiagnosis.class), diagnosis, text.tables());
+      if (dryRun || format == OutputFormat.TABLE) {
+        output.print(console.out(), format);
+      } else {
+        output.print(console.err(), OutputFormat.TABLE);
+      }
+      console.out().flush();
+      text.warnings().forEach(console::warn);
+      if (dryRun) {
         return ExitCode.SUCCESS;
       }
-      String question =
-          "Resume cluster " + client.cluster() + " from revision " + preview.revision() + "?";
-      if (ConfirmationPrompt.confirm(question, args, console) == ConfirmationPrompt.Choice.NO) {
+      if (ConfirmationPrompt.confirm(text.question(), args, console)
+          == ConfirmationPrompt.Choice.NO) {
         return ExitCode.FAILURE;
       }
-      try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
-        RecoveryResult result = client.send(ApiEndpoints.RECOVER);
-        new ResponseOutput<>(codec, result, List.of()).print(console.out(), format);
-        return watch.awaitConvergence(preview.revision());
-      }
+      return diagnosis.situation() == RecoveryDiagnosis.Situation.OUTDATED_STATE
+          ? resume(client, console, format)
+          : rebuild(diagnosis, client, args, console);
+    }
+  }
+
+  private static ExitCode resume(ApiClient client, CliConsole console, OutputFormat format) {
+    try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
+      RecoveryResult result = client.send(ApiEndpoints.RECOVER);
+      new ResponseOutput<>(JsonCodec.of(RecoveryResult.class), result, List.of())
+          .print(console.out(), format);
+      return watch.awaitConvergence(result.revision());
+    }
+  }
+
+  private static ExitCode rebuild(
+      RecoveryDiagnosis diagnosis, ApiClient client, ParseResult args, CliConsole console) {
+    OutputFormat format = OutputFormat.of(args);
+    RecoveryDiagnosis.Rebuilt result =
+        client.send(ApiEndpoints.REBUILD_STORE.call(diagnosis.confirmation()));
+    if (format == OutputFormat.TABLE) {
+      console.out().println("Rebuilt the Raft store on " + diagnosis.manager() + ".");
+      console.out().flush();
+    }
+    if (result.operation().isPresent()) {
+      return new OperationWatcher(client, args, console).watch(result.operation().get());
+    }
+    new ResponseOutput<>(JsonCodec.of(RecoveryDiagnosis.Rebuilt.class), result, List.of())
+        .print(console.out(), format);
+    try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
+      return watch.awaitConvergence(result.revision());
     }
   }
 }

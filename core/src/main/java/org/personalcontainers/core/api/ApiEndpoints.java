@@ -275,6 +275,24 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .parameters(DRY_RUN)
           .returns(RecoveryResult.class);
+  public static final ApiEndpoint<NoBody, RecoveryDiagnosis> DIAGNOSE_RECOVERY =
+      declare(
+              "GET",
+              "/v1/recovery",
+              "Show what a recovery on this manager would do; 409 if it is not needed or not safe")
+          .role(ADMIN)
+          .routing(Routing.LOCAL)
+          .returns(RecoveryDiagnosis.class);
+  public static final ApiEndpoint<RecoveryDiagnosis.Confirmation, RecoveryDiagnosis.Rebuilt>
+      REBUILD_STORE =
+          declare(
+                  "POST",
+                  "/v1/recovery/store",
+                  "Start a new Raft group from this manager's data, without the lost nodes; only on the Unix socket; 409 if the diagnosis has changed")
+              .role(ADMIN)
+              .routing(Routing.LOCAL)
+              .body(RecoveryDiagnosis.Confirmation.class)
+              .returns(RecoveryDiagnosis.Rebuilt.class);
   public static final ApiEndpoint<NoBody, NodeList> LIST_NODES =
       declare("GET", "/v1/nodes", "List nodes and pending join requests")
           .role(VIEWER)

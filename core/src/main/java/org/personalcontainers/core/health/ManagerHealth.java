@@ -9,8 +9,18 @@ import org.personalcontainers.core.spec.NodeName;
  * @param leader the Raft leader according to this manager
  * @param raftLogDamaged whether it found damage in its Raft log that the operator has not
  *     acknowledged
+ * @param newestState its newest copy of the cluster state; reported only if it has no leader or a
+ *     damaged log
  */
-public record ManagerHealth(String version, Optional<NodeName> leader, boolean raftLogDamaged) {
+public record ManagerHealth(
+    String version,
+    Optional<NodeName> leader,
+    boolean raftLogDamaged,
+    Optional<StateVersion> newestState) {
   /** The endpoint on the manager's socket. Only root can call it. */
   public static final String PATH = "/v1/manager-health";
+
+  public ManagerHealth(String version, Optional<NodeName> leader, boolean raftLogDamaged) {
+    this(version, leader, raftLogDamaged, Optional.empty());
+  }
 }

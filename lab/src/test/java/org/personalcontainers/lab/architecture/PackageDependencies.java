@@ -67,6 +67,7 @@ record PackageDependencies(String root) {
                   "manager.join",
                   "manager.node",
                   "manager.operation",
+                  "manager.recovery",
                   "manager.planner",
                   "manager.preview",
                   "manager.reconciler",
@@ -150,6 +151,20 @@ record PackageDependencies(String root) {
                   "manager.planner",
                   "manager.preview",
                   "manager.reconciler",
+                  "manager.store",
+                  "manager.user")),
+          Map.entry(
+              "manager.recovery",
+              Set.of(
+                  "manager.agents",
+                  "manager.cluster",
+                  "manager.health",
+                  "manager.history",
+                  "manager.join",
+                  "manager.membership",
+                  "manager.reconciler",
+                  "manager.spec",
+                  "manager.stack",
                   "manager.store",
                   "manager.user")),
           Map.entry(

@@ -28,6 +28,7 @@ import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.exec.ExecRelay;
 import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.recovery.ClusterRecovery;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.registry.RegistryLogins;
 import org.personalcontainers.manager.stack.BindSourceUploads;
@@ -106,6 +107,10 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new OperationEndpoints(context).all());
     routes.add(new NodeSafetyEndpoint(context, dependencies.tasks(), dependencies.self()).route());
     routes.addAll(new SpecEndpoints(context).all());
+    ClusterRecovery recovery =
+        new ClusterRecovery(context, dependencies.self(), dependencies.agents()::apply);
+    routes.add(ApiRoute.of(ApiEndpoints.DIAGNOSE_RECOVERY, recovery::diagnose));
+    routes.add(ApiRoute.of(ApiEndpoints.REBUILD_STORE, recovery::rebuild));
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
     routes.addAll(
         new StackEndpoints(

@@ -56,6 +56,11 @@ public record ApiContext(
    * its first commit.
    */
   private ApiException stateUnavailable(RaftRole before) {
+    if (cluster.hasDamagedLog() && (!cluster.isMember() || before instanceof RaftRole.Leader)) {
+      return ApiException.conflict(
+          "the manager has no cluster state, because its Raft log is lost or damaged (RAFT_LOG_DAMAGED); running services are not affected",
+          "to rebuild the state from the last export, run on a manager node: pcctl cluster recover");
+    }
     return cluster.isMember() && !(before instanceof RaftRole.Leader)
         ? ApiException.noLeader(
             "the manager on this node has just started and has not received the cluster state yet",
@@ -174,7 +179,7 @@ public record ApiContext(
                     ? "; its Raft log was damaged (RAFT_LOG_DAMAGED), so its disk may be failing"
                     : ""),
         (damaged
-                ? "save /var/lib/personal-containers/manager/raft/damaged, which has the last exported state; then restore a backup, or"
+                ? "to rebuild the state from the export in /var/lib/personal-containers/manager/raft/damaged,"
                 : "start this manager from its most recent disk or backup; if that is lost,")
             + " run: pcctl cluster recover --dry-run");
   }

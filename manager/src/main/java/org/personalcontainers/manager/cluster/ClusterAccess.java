@@ -117,6 +117,13 @@ public interface ClusterAccess {
   StoreResult recover();
 
   /**
+   * Returns the data on this manager's disk. Only the outermost implementation has access to it.
+   */
+  default LocalStore localStore() {
+    throw new UnsupportedOperationException("no access to the Raft directory");
+  }
+
+  /**
    * Atomically writes documents that are not part of the cluster state. Succeeds only on the
    * leader.
    */

@@ -60,6 +60,17 @@ public final class StoreEncryption implements EncryptionKeyHolder {
     return ENCRYPTED_KINDS.contains(name.value().split("/", 2)[0]);
   }
 
+  /** Decrypts documents that were read from an export. */
+  public static SortedMap<DocumentName, StoredDocument> decrypt(
+      EncryptionKeyring keyring, SortedMap<DocumentName, StoredDocument> exported) {
+    return new DecryptionCache(keyring).decrypted(exported);
+  }
+
+  /** Returns whether a document was not decrypted, because it is corrupt or its key is missing. */
+  public static boolean isCiphertext(StoredDocument document) {
+    return DocumentCipher.keyOf(document.content()).isPresent();
+  }
+
   DocumentStore raw() {
     return raw;
   }

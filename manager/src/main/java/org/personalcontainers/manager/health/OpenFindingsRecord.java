@@ -24,7 +24,7 @@ public record OpenFindingsRecord(List<Finding> findings) {
   }
 
   /** Ignores a list with a code from a newer version. The checks find its problems again. */
-  static List<Finding> load(SortedMap<DocumentName, StoredDocument> documents) {
+  public static List<Finding> load(SortedMap<DocumentName, StoredDocument> documents) {
     StoredDocument document = documents.get(NAME);
     try {
       return document == null ? List.of() : CODEC.read(document.content().bytes()).findings();

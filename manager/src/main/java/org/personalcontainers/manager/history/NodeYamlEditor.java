@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.history;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +23,8 @@ import org.personalcontainers.core.spec.yaml.ClusterYaml;
  */
 public final class NodeYamlEditor {
   private static final Pattern NODES = Pattern.compile("nodes:\\s*(#.*)?");
+  private static final Pattern STORAGE_SECTION =
+      Pattern.compile("(?m)^storage:.*\\n(?:\\n*+ .*\\n)*+");
   private static final Pattern STORAGE_IN_BRACES = Pattern.compile("storage:\\s*\\{\\s*");
 
   /** Matches the driver key in the storage section, in block or flow style, outside of comments. */
@@ -48,6 +51,27 @@ public final class NodeYamlEditor {
         .filter(changed -> parsesTo(changed, desired))
         .findFirst()
         .orElseGet(() -> ClusterYaml.print(desired));
+  }
+
+  /** Returns the text for a spec without these nodes. Its storage section may differ too. */
+  public static String remove(String yaml, ClusterSpec desired, Collection<NodeName> nodes) {
+    String text = yaml;
+    for (NodeName node : nodes) {
+      text =
+          new NodeYamlEditor(text.lines().toList(), node)
+              .with(Optional.<NodeSpec>empty())
+              .orElse(text);
+    }
+    String printed = ClusterYaml.print(desired);
+    Matcher storage = STORAGE_SECTION.matcher(printed);
+    String section = storage.find() ? storage.group() : "";
+    Matcher current = STORAGE_SECTION.matcher(text);
+    String withStorage =
+        current.find() ? current.replaceFirst(Matcher.quoteReplacement(section)) : text + section;
+    return Stream.of(text, withStorage)
+        .filter(changed -> parsesTo(changed, desired))
+        .findFirst()
+        .orElse(printed);
   }
 
   /** Sets the driver explicitly, because its default depends on the number of nodes. */

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.join.RevocationList;
@@ -21,7 +22,7 @@ import org.personalcontainers.manager.store.StoredDocument;
 record InvitedManagers(DocumentStore store) {
   private static final String PREFIX = "invited";
 
-  private static DocumentName name(NodeName node) {
+  static DocumentName name(NodeName node) {
     return DocumentName.of(PREFIX, node);
   }
 
@@ -58,7 +59,11 @@ record InvitedManagers(DocumentStore store) {
   }
 
   Stream<MemberId> all() {
-    return store.all().values().stream()
+    return all(store.all());
+  }
+
+  static Stream<MemberId> all(SortedMap<DocumentName, StoredDocument> documents) {
+    return documents.values().stream()
         .filter(document -> document.name().value().startsWith(PREFIX + "/"))
         .map(document -> MemberId.parse(document.content().text()));
   }

@@ -2,6 +2,8 @@ package org.personalcontainers.manager.membership;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
@@ -20,8 +22,15 @@ record PendingManagerShutdowns(DocumentStore store) {
   private static final String PREFIX = "dismissed";
 
   DocumentWrite recordWrite(MemberId member) {
+    return recordWrite(store.all(), member);
+  }
+
+  static DocumentWrite recordWrite(SortedMap<DocumentName, StoredDocument> all, MemberId member) {
     DocumentName name = DocumentName.of(PREFIX, member.node());
-    long revision = store.get(name).map(StoredDocument::revision).orElse(DocumentWrite.ABSENT);
+    long revision =
+        Optional.ofNullable(all.get(name))
+            .map(StoredDocument::revision)
+            .orElse(DocumentWrite.ABSENT);
     return new DocumentWrite.Put(name, revision, DocumentContent.of(member.toString()));
   }
 

@@ -89,6 +89,12 @@ record RaftMemberInviter(
   /** Returns whether another manager has the same key, or this manager is a former member. */
   private boolean needsReset(ManagerStatus manager) {
     InvitedManagers invited = new InvitedManagers(store);
+    if (manager
+        .group()
+        .filter(group -> RaftGroupNames.isReplaced(group, context.group()))
+        .isPresent()) {
+      return true;
+    }
     return manager.group().isEmpty()
         ? invited.hasClonedKey(manager)
         : manager.isInGroup(context.group()) && !invited.contains(manager.member());

@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.personalcontainers.core.health.ManagerHealth;
+import org.personalcontainers.core.health.StateVersion;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.spec.IpAddress;
@@ -19,6 +21,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.cluster.LocalStore;
 import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
 import org.personalcontainers.manager.health.HealthMonitor;
@@ -31,6 +34,7 @@ import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
@@ -67,14 +71,15 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
 
   /**
    * Reopens the store on disk, if there is one. A former member without a store gets a new
-   * identity.
+   * identity. If only the export is left, the manager keeps its keys for a recovery.
    */
   void resume() throws IOException {
     runtime = stores.open().map(runtimeFactory);
-    if (runtime.isEmpty()) {
+    boolean noData = runtime.isEmpty() && !stores.hasDamagedLog();
+    if (noData) {
       stores.keyring().deleteAll();
     }
-    if (runtime.isEmpty() && identity.identity().member().isPresent()) {
+    if (noData && identity.identity().member().isPresent()) {
       identity.reset();
     }
     ensureCertificate();
@@ -231,7 +236,40 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
           case RaftRole.Follower(MemberId member, _) -> Optional.of(member.node());
           case RaftRole.NoLeader _ -> Optional.empty();
         };
-    return new ManagerHealth(BuildVersion.NUMBER, leader, stores.hasDamagedLog());
+    boolean damaged = stores.hasDamagedLog();
+    Optional<StateVersion> newest =
+        damaged || leader.isEmpty()
+            ? stores.rebuilder().newestVersion(documents())
+            : Optional.empty();
+    return new ManagerHealth(BuildVersion.NUMBER, leader, damaged, newest);
+  }
+
+  @Override
+  public LocalStore localStore() {
+    return new DiskStore();
+  }
+
+  private final class DiskStore implements LocalStore {
+    @Override
+    public Optional<Copy> newest() throws IOException {
+      return stores.rebuilder().newest(documents());
+    }
+
+    @Override
+    public Set<MemberId> members() throws IOException {
+      return stores.knownMembers();
+    }
+
+    @Override
+    public void replace(DocumentSet documents) throws IOException, InterruptedException {
+      synchronized (ClusterLifecycle.this) {
+        stores.rebuild(documents);
+        runtime.ifPresent(ClusterRuntime::close);
+        runtime = Optional.empty();
+        runtime = stores.open().map(runtimeFactory);
+        awaitElection();
+      }
+    }
   }
 
   /** Executes a command from the leader and returns this manager's status. Idempotent. */

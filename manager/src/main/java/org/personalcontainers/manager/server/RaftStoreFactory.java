@@ -1,16 +1,18 @@
 package org.personalcontainers.manager.server;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.Comparator;
-import java.util.HexFormat;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -19,19 +21,24 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.manager.encryption.EncryptionKeyring;
 import org.personalcontainers.manager.encryption.StoreEncryption;
 import org.personalcontainers.manager.membership.MemberCommand;
+import org.personalcontainers.manager.membership.RaftGroupNames;
+import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.ClusterStateDocument;
+import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.atomix.AtomixStore;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
+import org.personalcontainers.manager.store.atomix.RaftDataLostException;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.manager.store.atomix.TlsRaftTransport;
+import org.personalcontainers.transport.disk.DurableFile;
 
 /** Creates this manager's Raft store, or reopens the one on disk. */
 final class RaftStoreFactory {
   private static final JsonCodec<RaftGroupFile> GROUP_FILE_CODEC =
       JsonCodec.stored(RaftGroupFile.class);
-  private static final int GROUP_NAME_BYTES = 16;
 
   /** The size of a full store with two snapshots, its log and the exported documents. */
   private static final long REQUIRED_BYTES = 32 * 1024 * 1024;
@@ -42,6 +49,9 @@ final class RaftStoreFactory {
   private final FatalErrorHandler fatalHandler;
   private final Runnable onDiskRollback;
   private final EncryptionKeyring keyring;
+
+  /** Whether the Raft directory exists, but has lost so much that the store cannot be opened. */
+  private volatile boolean lost;
 
   /**
    * A running store.
@@ -75,24 +85,82 @@ final class RaftStoreFactory {
   }
 
   boolean hasDamagedLog() {
-    return AtomixStore.hasDamagedLog(paths.raftDirectory());
+    return lost || AtomixStore.hasDamagedLog(paths.raftDirectory());
+  }
+
+  StoreRebuilder rebuilder() {
+    return new StoreRebuilder(paths, keyring);
+  }
+
+  Set<MemberId> knownMembers() throws IOException {
+    return AtomixStore.knownMembers(paths.raftDirectory());
   }
 
   int port() {
     return paths.ports().raft();
   }
 
+  /** Returns empty if there is no store, or if only its export is left. */
   Optional<OpenStore> open() throws IOException {
+    rebuilder().install(groupFilePath());
+    lost = false;
     if (!AtomixStore.existsIn(paths.raftDirectory())) {
+      lost = hasExport();
       return Optional.empty();
     }
-    RaftGroupFile groupFile = GROUP_FILE_CODEC.read(Files.readAllBytes(groupFilePath()));
-    AtomixStore store = AtomixStore.open(settings(groupFile), openTransport(), fatalHandler);
+    RaftGroupFile groupFile = readGroupFile();
+    TlsRaftTransport transport = openTransport();
+    AtomixStore store;
+    try {
+      store = AtomixStore.open(settings(groupFile), transport, fatalHandler);
+    } catch (RaftDataLostException e) {
+      transport.close();
+      if (!hasExport()) {
+        throw e;
+      }
+      System.err.println("cannot open the Raft store: " + e.getMessage());
+      lost = true;
+      return Optional.empty();
+    }
     // To the other managers, a damaged log looks like a disk rollback.
     if (!hasDamagedLog()) {
       store.onDiskRollback(onDiskRollback);
     }
     return Optional.of(open(store, groupFile.group()));
+  }
+
+  private boolean hasExport() {
+    return rebuilder().newestVersion(new TreeMap<>()).isPresent();
+  }
+
+  private RaftGroupFile readGroupFile() throws IOException {
+    return GROUP_FILE_CODEC.read(Files.readAllBytes(groupFilePath()));
+  }
+
+  /**
+   * Builds a store in a new Raft group from the documents. It replaces the current store at the
+   * next {@link #open}.
+   */
+  void rebuild(DocumentSet documents) throws IOException, InterruptedException {
+    ClusterState state =
+        ClusterStateDocument.read(
+            Objects.requireNonNull(documents.all().get(ClusterStateDocument.NAME)));
+    IpAddress address = Objects.requireNonNull(state.spec().nodes().get(identity.node())).address();
+    String group = RaftGroupNames.afterRecovery(readGroupFile().group(), state.epoch());
+    RaftGroupFile groupFile = new RaftGroupFile(address, port(), group);
+    Path staging = rebuilder().staging();
+    delete(staging);
+    checkFreeSpace();
+    InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (TlsRaftTransport transport =
+            TlsRaftTransport.open(loopback, identity::tls, TlsRaftTransport.Limits.DEFAULT);
+        AtomixStore store =
+            AtomixStore.bootstrap(settings(groupFile, staging), group, transport, fatalHandler)) {
+      rebuilder().fill(store, documents);
+    }
+    new DurableFile(staging.resolve(groupFilePath().getFileName()))
+        .write(GROUP_FILE_CODEC.write(groupFile));
+    rebuilder().markComplete();
   }
 
   private OpenStore open(DocumentStore store, String group) {
@@ -102,9 +170,7 @@ final class RaftStoreFactory {
 
   /** Creates a store with this manager as its only member. */
   OpenStore bootstrap(IpAddress address) throws IOException {
-    byte[] random = new byte[GROUP_NAME_BYTES];
-    new SecureRandom().nextBytes(random);
-    RaftGroupFile groupFile = writeGroupFile(address, HexFormat.of().formatHex(random));
+    RaftGroupFile groupFile = writeGroupFile(address, RaftGroupNames.first());
     return open(
         create(
             transport ->
@@ -188,6 +254,7 @@ final class RaftStoreFactory {
       Files.move(paths.raftDirectory(), trash, StandardCopyOption.ATOMIC_MOVE);
     }
     delete(trash);
+    lost = false;
   }
 
   private static void delete(Path tree) throws IOException {
@@ -206,9 +273,13 @@ final class RaftStoreFactory {
   }
 
   private RaftSettings settings(RaftGroupFile groupFile) {
+    return settings(groupFile, paths.raftDirectory());
+  }
+
+  private RaftSettings settings(RaftGroupFile groupFile, Path directory) {
     MemberAddress address = new MemberAddress(groupFile.address().value(), groupFile.port());
     return new RaftSettings(
-        identity.member(), address, paths.raftDirectory(), timing, RaftSettings.DiskLimits.DEFAULT);
+        identity.member(), address, directory, timing, RaftSettings.DiskLimits.DEFAULT);
   }
 
   private TlsRaftTransport openTransport() throws IOException {

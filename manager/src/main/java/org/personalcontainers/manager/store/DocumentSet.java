@@ -105,6 +105,11 @@ public record DocumentSet(SortedMap<DocumentName, StoredDocument> all) {
         : new Applied(new StoreResult.Conflict(conflicts), this);
   }
 
+  /** Applies the writes without checking revisions or limits. Only for a copy outside the store. */
+  public DocumentSet overwrite(long index, List<DocumentWrite> writes) {
+    return new DocumentSet(withWrites(index, writes));
+  }
+
   private long revision(DocumentName name) {
     return Optional.ofNullable(all.get(name))
         .map(StoredDocument::revision)

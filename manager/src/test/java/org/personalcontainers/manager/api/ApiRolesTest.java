@@ -93,6 +93,8 @@ class ApiRolesTest {
       admin DELETE /v1/alerts/mutes/{code}
       admin POST /v1/rollback
       admin POST /v1/recovery
+      admin GET /v1/recovery
+      admin POST /v1/recovery/store
       admin POST /v1/diagnostics
       admin GET /v1/support-files
       admin GET /v1/nodes/{node}/support-files

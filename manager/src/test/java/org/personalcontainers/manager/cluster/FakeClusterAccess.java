@@ -9,12 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.personalcontainers.core.health.StateVersion;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
@@ -30,6 +32,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.preview.GoldenDesiredState;
 import org.personalcontainers.manager.preview.ValidatingPlanner;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
@@ -302,6 +305,34 @@ public final class FakeClusterAccess implements ClusterAccess {
     state = state.map(known -> known.withSupersededBy(highestFence));
     index++;
     notifyAll();
+  }
+
+  @Override
+  public LocalStore localStore() {
+    return new LocalStore() {
+      @Override
+      public Optional<Copy> newest() {
+        return state()
+            .map(
+                current ->
+                    new Copy(
+                        new StateVersion(current.epoch(), current.ledger().revision(), 1),
+                        Optional.empty(),
+                        DocumentSet.EMPTY.overwrite(
+                            1, List.of(ClusterStateDocument.write(current, DocumentWrite.ABSENT))),
+                        List.of()));
+      }
+
+      @Override
+      public Set<MemberId> members() {
+        return Set.of();
+      }
+
+      @Override
+      public void replace(DocumentSet replacement) throws IOException {
+        throw new IOException("this cluster has no disk");
+      }
+    };
   }
 
   @Override

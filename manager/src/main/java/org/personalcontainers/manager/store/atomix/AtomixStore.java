@@ -62,6 +62,11 @@ public final class AtomixStore implements DocumentStore {
     return Files.exists(LogDamageCheck.quarantine(directory));
   }
 
+  /** Returns the members that are recorded in the directory. The store need not be open. */
+  public static Set<MemberId> knownMembers(Path directory) throws IOException {
+    return new MembershipFiles(directory).loadAddresses().keySet();
+  }
+
   /**
    * Creates a Raft group with this member as its only voter.
    *

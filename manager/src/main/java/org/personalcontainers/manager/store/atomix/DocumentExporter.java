@@ -98,6 +98,10 @@ final class DocumentExporter implements AutoCloseable {
 
   /** If the index is missing or corrupt, everything is exported again. */
   private ExportIndex readIndex() throws IOException {
+    return readIndex(directory);
+  }
+
+  static ExportIndex readIndex(Path directory) throws IOException {
     try {
       return CODEC.read(Files.readAllBytes(directory.resolve(INDEX)));
     } catch (NoSuchFileException | DecodeException e) {
@@ -159,8 +163,12 @@ final class DocumentExporter implements AutoCloseable {
     }
   }
 
-  /** Replaces slashes with tildes, which document names cannot contain. */
   private Path file(String document) {
+    return file(directory, document);
+  }
+
+  /** Replaces slashes with tildes, which document names cannot contain. */
+  static Path file(Path directory, String document) {
     return directory.resolve(document.replace('/', '~') + EXTENSION);
   }
 

@@ -36,7 +36,7 @@ record LogGapRepair(
   private void discardLog() throws IOException {
     try (MetaStore meta = storage.openMetaStore()) {
       if (countVoters(meta) < MIN_VOTERS) {
-        throw new IOException(
+        throw new RaftDataLostException(
             ("no readable snapshot in %s matches the start of the Raft log; restore it from a"
                     + " backup of this disk; all documents are also available as files in %s")
                 .formatted(snapshots.getPath(), directory.resolve("export")));

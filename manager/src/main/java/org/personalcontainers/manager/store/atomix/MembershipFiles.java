@@ -58,7 +58,7 @@ final class MembershipFiles {
         meta.storeConfiguration(saved.get());
       }
       if (used && index(meta) < 0) {
-        throw new IOException(
+        throw new RaftDataLostException(
             "the Raft configuration in "
                 + storage.directory()
                 + " is lost; remove this member and let it rejoin with an empty disk");
