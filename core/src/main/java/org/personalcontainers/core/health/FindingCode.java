@@ -11,6 +11,7 @@ public enum FindingCode {
   QUORUM_LOST(15),
   MANAGER_UNREACHABLE(20),
   RAFT_LOG_DAMAGED(0),
+MANAGER_REVOKED(10),
   MIXED_VERSIONS(0),
 
   // Nodes

@@ -67,7 +67,7 @@ public final class DrillCommand implements Callable<Integer> {
           new DeleteVolumeDrill(),
           new HealthyLoadDrill(),
           new KilledBootstrapDrill(),
-          new HostileNetworkDrill(),
+          new HostileNetworkDrill(), new LostRaftLogsDrill(),
           new SingleManagerDrill());
 
   @Parameters(

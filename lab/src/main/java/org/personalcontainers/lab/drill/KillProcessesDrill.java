@@ -12,7 +12,7 @@ final class KillProcessesDrill implements Drill {
    * A service that mounts the volume. It uses a single-file image, because no registry is
    * reachable.
    */
-  private static final String READER =
+  static final String READER =
       """
       set -e
       tar -C / -c usr/bin/busybox | docker import - drill/reader:1 > /dev/null

@@ -12,7 +12,7 @@ final class HealthChecks {
   private static final List<HealthCheck> ALL =
       List.of(
           // Quorum and identity
-          new QuorumHealthCheck(),
+          new RevokedManagerHealthCheck(), new QuorumHealthCheck(),
           new IdentityHealthCheck(),
 
           // Network

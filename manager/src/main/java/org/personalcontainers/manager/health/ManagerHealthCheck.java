@@ -65,17 +65,17 @@ final class ManagerHealthCheck implements HealthCheck {
 
   private static void reportDamagedLog(
       NodeName node, HealthInput input, FindingCollector findings) {
-    String recovery =
-        input.status().managers().size() > 1
-            ? "It gets the lost entries from the other managers automatically."
-            : "It is the only manager, so the latest changes may be lost.";
+    boolean hasIntactLog = input.status().managers().stream().anyMatch(manager -> !isLogDamaged(manager.node(), input));
+String recovery =
+        hasIntactLog ? "It gets the lost entries from the other managers automatically." : "No manager has an intact log, so the latest changes may be lost.";
+String rebuild = hasIntactLog ? "" : "To restore lost changes from the export, first run on %s: pcctl cluster recover. ".formatted(node);
     findings.add(
         FindingCode.RAFT_LOG_DAMAGED,
         Severity.WARNING,
         EventSubject.node(node),
         "The manager on %s found damage in its Raft log, so its disk may be failing. %s The damaged file and the last exported state are kept in %s."
             .formatted(node, recovery, DAMAGED),
-        "Look for disk errors with journalctl -k. To clear this finding, run on %s: sudo rm -r %s"
+        rebuild + "Look for disk errors with journalctl -k. To clear this finding, run on %s: sudo rm -r %s"
             .formatted(node, DAMAGED));
   }
 }

@@ -1,0 +1,107 @@
+package org.personalcontainers.lab.drill;
+
+import org.personalcontainers.lab.real.CommandResult;
+import java.time.Duration;
+import org.personalcontainers.lab.real.LabException;
+import java.util.List;
+import org.personalcontainers.lab.real.RealNode;
+/**
+ * Deletes the Raft logs of all managers, and later corrupts them. Each time, {@code pcctl cluster
+ * recover} must restore the cluster state without affecting containers or volumes.
+ */
+final class LostRaftLogsDrill implements Drill {
+  private static final Duration TIMEOUT = Duration.ofSeconds(75);
+  private static final String MANAGER = "personal-containers-manager";
+  private static final String RAFT = "/var/lib/personal-containers/manager/raft";
+  private static final String DELETE = "rm -r log snapshots";
+  private static final String CORRUPT =
+      """
+      log=$(ls -v log/log-*.log | head -n 1)
+      used=$(tr -d '\\0' < "$log" | wc -c)
+      dd if=/dev/urandom of="$log" bs=1 count=64 seek=$((used / 2)) conv=notrunc
+      """;
+  private static final String IDENTITIES =
+      """
+      docker ps -q --no-trunc
+      docker info --format '{{.Swarm.Cluster.ID}} {{.Swarm.NodeID}} {{.Swarm.ControlAvailable}}'
+      gluster volume info | grep -E '^(Volume ID|Brick)'
+      pgrep -x glusterfsd
+      """;
+
+  @Override
+  public String name() {
+    return "lost-raft-logs";
+  }
+
+  @Override
+  public String description() {
+    return "delete, then corrupt the Raft logs of all managers, and rebuild the store from the export";
+  }
+
+  @Override
+  public void run(DrillContext context) {
+    RealNode first = context.node("pi1");
+    first.shell(KillProcessesDrill.READER);
+    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2"))) {
+      loseAndRecover(context, "deleted", DELETE);
+      loseAndRecover(context, "corrupted", CORRUPT);
+      writer.awaitWrites();
+      context.log("  " + writer.verify(first));
+    }
+    first.output("docker", "service", "rm", "reader");
+  }
+
+  private static void loseAndRecover(DrillContext context, String fault, String script) {
+    RealNode first = context.node("pi1");
+    first.shell("echo value | pcctl secret set " + fault);
+    first.output("pcctl", "node", "label", "pi1", "logs=" + fault, "--yes");
+    context.await(TIMEOUT, "all managers to export the label",
+        () -> context.nodes().stream().allMatch(node -> node.run("grep", "-q", fault, RAFT + "/export/cluster.json").ok()));
+    List<String> before = identities(context);
+    context.nodes().forEach(node -> node.output("systemctl", "mask", "--runtime", "--now", MANAGER));
+    context.nodes().forEach(node -> node.shell("cd " + RAFT + " || exit\n" + script));
+    context.nodes().forEach(node -> node.shell("systemctl unmask --runtime %1$s && systemctl start --no-block %1$s".formatted(MANAGER)));
+    awaitRemedy(context, first);
+
+    long startNanos = System.nanoTime();
+    RealNode source = findSource(context);
+    CommandResult recovered = source.run("pcctl", "cluster", "recover", "--yes");
+    context.log((recovered.text() + recovered.err()).indent(4).stripTrailing());
+    context.check(recovered.ok(), "pcctl cluster recover failed on " + source);
+    context.awaitHealthy(TIMEOUT, startNanos, "all Raft logs " + fault + " and recovered");
+    for (RealNode node : context.nodes()) {
+      context.check(node.output("pcctl", "secret", "ls").contains(fault), "a secret was lost");
+      context.check(node.output("pcctl", "cluster", "show").contains(fault), "a label was lost");
+    }
+    context.check(identities(context).equals(before), "a container, the swarm or a brick has changed");
+  }
+
+  private static void awaitRemedy(DrillContext context, RealNode node) {
+    for (String command : List.of("status", "bootstrap --dry-run")) {
+      String script = "PCCTL_NO_RETRY=1 pcctl cluster " + command + " 2>&1";
+      if (command.equals("status") || ManagerProbe.reportedLeader(node).isEmpty()) {
+        context.await(TIMEOUT, "cluster " + command + " to suggest a recovery",
+            () -> node.run("sh", "-c", script).text().contains("pcctl cluster recover"));
+        context.log(node.run("sh", "-c", script).text().indent(4).stripTrailing());
+      }
+    }
+  }
+
+  /** Only a manager with the newest export accepts the command. */
+  private static RealNode findSource(DrillContext context) {
+    return context.nodes().stream()
+        .filter(node -> {
+          CommandResult diagnosis = node.run("pcctl", "cluster", "recover", "--dry-run");
+          if (!diagnosis.ok()) {
+            context.log("  " + node + ": " + diagnosis.err().strip());
+          }
+          return diagnosis.ok();
+        })
+        .findFirst()
+        .orElseThrow(() -> new LabException("no manager offers a recovery"));
+  }
+
+  private static List<String> identities(DrillContext context) {
+    return context.nodes().stream().map(node -> node.output("sh", "-c", IDENTITIES)).toList();
+  }
+}
