@@ -67,7 +67,8 @@ public final class DrillCommand implements Callable<Integer> {
           new DeleteVolumeDrill(),
           new HealthyLoadDrill(),
           new KilledBootstrapDrill(),
-          new HostileNetworkDrill(), new LostRaftLogsDrill(),
+          new HostileNetworkDrill(),
+          new LostRaftLogsDrill(),
           new SingleManagerDrill());
 
   @Parameters(

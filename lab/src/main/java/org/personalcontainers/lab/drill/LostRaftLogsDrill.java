@@ -1,10 +1,11 @@
 package org.personalcontainers.lab.drill;
 
-import org.personalcontainers.lab.real.CommandResult;
 import java.time.Duration;
-import org.personalcontainers.lab.real.LabException;
 import java.util.List;
+import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.RealNode;
+
 /**
  * Deletes the Raft logs of all managers, and later corrupts them. Each time, {@code pcctl cluster
  * recover} must restore the cluster state without affecting containers or volumes.
@@ -55,12 +56,25 @@ final class LostRaftLogsDrill implements Drill {
     RealNode first = context.node("pi1");
     first.shell("echo value | pcctl secret set " + fault);
     first.output("pcctl", "node", "label", "pi1", "logs=" + fault, "--yes");
-    context.await(TIMEOUT, "all managers to export the label",
-        () -> context.nodes().stream().allMatch(node -> node.run("grep", "-q", fault, RAFT + "/export/cluster.json").ok()));
+    context.await(
+        TIMEOUT,
+        "all managers to export the label",
+        () ->
+            context.nodes().stream()
+                .allMatch(
+                    node -> node.run("grep", "-q", fault, RAFT + "/export/cluster.json").ok()));
     List<String> before = identities(context);
-    context.nodes().forEach(node -> node.output("systemctl", "mask", "--runtime", "--now", MANAGER));
+    context
+        .nodes()
+        .forEach(node -> node.output("systemctl", "mask", "--runtime", "--now", MANAGER));
     context.nodes().forEach(node -> node.shell("cd " + RAFT + " || exit\n" + script));
-    context.nodes().forEach(node -> node.shell("systemctl unmask --runtime %1$s && systemctl start --no-block %1$s".formatted(MANAGER)));
+    context
+        .nodes()
+        .forEach(
+            node ->
+                node.shell(
+                    "systemctl unmask --runtime %1$s && systemctl start --no-block %1$s"
+                        .formatted(MANAGER)));
     awaitRemedy(context, first);
 
     long startNanos = System.nanoTime();
@@ -73,14 +87,17 @@ final class LostRaftLogsDrill implements Drill {
       context.check(node.output("pcctl", "secret", "ls").contains(fault), "a secret was lost");
       context.check(node.output("pcctl", "cluster", "show").contains(fault), "a label was lost");
     }
-    context.check(identities(context).equals(before), "a container, the swarm or a brick has changed");
+    context.check(
+        identities(context).equals(before), "a container, the swarm or a brick has changed");
   }
 
   private static void awaitRemedy(DrillContext context, RealNode node) {
     for (String command : List.of("status", "bootstrap --dry-run")) {
       String script = "PCCTL_NO_RETRY=1 pcctl cluster " + command + " 2>&1";
       if (command.equals("status") || ManagerProbe.reportedLeader(node).isEmpty()) {
-        context.await(TIMEOUT, "cluster " + command + " to suggest a recovery",
+        context.await(
+            TIMEOUT,
+            "cluster " + command + " to suggest a recovery",
             () -> node.run("sh", "-c", script).text().contains("pcctl cluster recover"));
         context.log(node.run("sh", "-c", script).text().indent(4).stripTrailing());
       }
@@ -90,13 +107,14 @@ final class LostRaftLogsDrill implements Drill {
   /** Only a manager with the newest export accepts the command. */
   private static RealNode findSource(DrillContext context) {
     return context.nodes().stream()
-        .filter(node -> {
-          CommandResult diagnosis = node.run("pcctl", "cluster", "recover", "--dry-run");
-          if (!diagnosis.ok()) {
-            context.log("  " + node + ": " + diagnosis.err().strip());
-          }
-          return diagnosis.ok();
-        })
+        .filter(
+            node -> {
+              CommandResult diagnosis = node.run("pcctl", "cluster", "recover", "--dry-run");
+              if (!diagnosis.ok()) {
+                context.log("  " + node + ": " + diagnosis.err().strip());
+              }
+              return diagnosis.ok();
+            })
         .findFirst()
         .orElseThrow(() -> new LabException("no manager offers a recovery"));
   }

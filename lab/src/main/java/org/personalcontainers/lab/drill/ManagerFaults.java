@@ -142,9 +142,11 @@ final class ManagerFaults {
     public void repair(DrillContext context, Optional<Finding> finding) {
       try {
         if (finding.isPresent()) {
-String diagnosis = follower().output("pcctl", "cluster", "recover", "--dry-run");
-context.check(finding.get().remedy().contains("pcctl cluster recover") && dead.stream().allMatch(node -> diagnosis.contains(node.value())),
-"the remedy does not lead to a recovery: " + diagnosis);
+          String diagnosis = follower().output("pcctl", "cluster", "recover", "--dry-run");
+          context.check(
+              finding.get().remedy().contains("pcctl cluster recover")
+                  && dead.stream().allMatch(node -> diagnosis.contains(node.value())),
+              "the remedy does not lead to a recovery: " + diagnosis);
           follower().output("systemctl", "restart", MANAGER);
           context.await(
               Duration.ofMinutes(1),

@@ -12,7 +12,8 @@ final class HealthChecks {
   private static final List<HealthCheck> ALL =
       List.of(
           // Quorum and identity
-          new RevokedManagerHealthCheck(), new QuorumHealthCheck(),
+          new RevokedManagerHealthCheck(),
+          new QuorumHealthCheck(),
           new IdentityHealthCheck(),
 
           // Network

@@ -65,17 +65,26 @@ final class ManagerHealthCheck implements HealthCheck {
 
   private static void reportDamagedLog(
       NodeName node, HealthInput input, FindingCollector findings) {
-    boolean hasIntactLog = input.status().managers().stream().anyMatch(manager -> !isLogDamaged(manager.node(), input));
-String recovery =
-        hasIntactLog ? "It gets the lost entries from the other managers automatically." : "No manager has an intact log, so the latest changes may be lost.";
-String rebuild = hasIntactLog ? "" : "To restore lost changes from the export, first run on %s: pcctl cluster recover. ".formatted(node);
+    boolean hasIntactLog =
+        input.status().managers().stream()
+            .anyMatch(manager -> !isLogDamaged(manager.node(), input));
+    String recovery =
+        hasIntactLog
+            ? "It gets the lost entries from the other managers automatically."
+            : "No manager has an intact log, so the latest changes may be lost.";
+    String rebuild =
+        hasIntactLog
+            ? ""
+            : "To restore lost changes from the export, first run on %s: pcctl cluster recover. "
+                .formatted(node);
     findings.add(
         FindingCode.RAFT_LOG_DAMAGED,
         Severity.WARNING,
         EventSubject.node(node),
         "The manager on %s found damage in its Raft log, so its disk may be failing. %s The damaged file and the last exported state are kept in %s."
             .formatted(node, recovery, DAMAGED),
-        rebuild + "Look for disk errors with journalctl -k. To clear this finding, run on %s: sudo rm -r %s"
-            .formatted(node, DAMAGED));
+        rebuild
+            + "Look for disk errors with journalctl -k. To clear this finding, run on %s: sudo rm -r %s"
+                .formatted(node, DAMAGED));
   }
 }

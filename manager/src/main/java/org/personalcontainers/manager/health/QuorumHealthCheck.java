@@ -20,7 +20,9 @@ import org.personalcontainers.manager.status.VolumeView;
 final class QuorumHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    if (input.status().leader().isPresent() || leaderOfOthers(input).isPresent() || findings.has(FindingCode.MANAGER_REVOKED)) {
+    if (input.status().leader().isPresent()
+        || leaderOfOthers(input).isPresent()
+        || findings.has(FindingCode.MANAGER_REVOKED)) {
       return;
     }
     int total = input.status().managers().size();
@@ -60,15 +62,14 @@ final class QuorumHealthCheck implements HealthCheck {
         Severity.CRITICAL,
         EventSubject.CLUSTER,
         message + unavailableVolumes(input),
-        responding < quorum
-            ? restoreRemedy(input, missing) : electionRemedy(input));
-}
+        responding < quorum ? restoreRemedy(input, missing) : electionRemedy(input));
+  }
 
-private static String electionRemedy(HealthInput input) {
-return input.manager(input.self()).filter(ManagerHealth::raftLogDamaged).isPresent()
-? "An election takes about 10 seconds. If this persists, the Raft logs of most managers may be damaged. To check, run: pcctl cluster recover --dry-run"
-: "An election takes about 10 seconds. If this persists, check that TCP port 7673 is open between the managers, and run on each: journalctl -u personal-containers-manager";
-}
+  private static String electionRemedy(HealthInput input) {
+    return input.manager(input.self()).filter(ManagerHealth::raftLogDamaged).isPresent()
+        ? "An election takes about 10 seconds. If this persists, the Raft logs of most managers may be damaged. To check, run: pcctl cluster recover --dry-run"
+        : "An election takes about 10 seconds. If this persists, check that TCP port 7673 is open between the managers, and run on each: journalctl -u personal-containers-manager";
+  }
 
   /** Without a leader, only this code is sent as an alert, so it must name the cause. */
   private static void reportFullDisks(
@@ -108,7 +109,7 @@ return input.manager(input.self()).filter(ManagerHealth::raftLogDamaged).isPrese
         ? "The nodes are running. Run on %s: sudo systemctl restart personal-containers-manager"
             .formatted(names)
         : "Check the power and network of %s. If they are running, check the network of %s, and run on one of them: pcctl cluster status. If they are gone for good, run on %s: pcctl cluster recover"
-.formatted(names, input.self(), input.self());
+            .formatted(names, input.self(), input.self());
   }
 
   private static String unavailableVolumes(HealthInput input) {

@@ -26,7 +26,9 @@ final class ReducedSpec {
     TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
     volumes.replaceAll((_, volume) -> without(volume, lost, nodes.size()));
     ClusterSpec.Builder reduced =
-        spec.toBuilder().nodes(nodes).storage(new StorageSpec(spec.storage().driver(), volumes));
+        spec.toBuilder()
+            .nodes(nodes)
+            .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()));
     if (spec.managers() instanceof ManagerSelection.Listed(var listed)
         && !Collections.disjoint(listed, lost)) {
       reduced.managers(new ManagerSelection.Auto());

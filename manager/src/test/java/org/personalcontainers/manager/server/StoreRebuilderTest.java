@@ -1,100 +1,150 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.manager.user.Caller;
-import org.personalcontainers.core.api.CallerIdentity;
-import org.personalcontainers.manager.cluster.RequestContext;
-import org.personalcontainers.core.api.UserRole;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.identity.ClusterCa;
-import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.manager.recovery.ClusterRecovery;
-import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.reconciler.ClusterStateDocument;
-import org.personalcontainers.manager.store.DocumentContent;
-import org.personalcontainers.manager.store.DocumentName;
-import org.personalcontainers.manager.store.DocumentWrite;
-import java.nio.file.Files;
-import org.personalcontainers.manager.preview.FreshNodes;
-import java.time.InstantSource;
-import org.personalcontainers.core.ledger.Ledger;
-import java.util.List;
-import java.util.Map;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.NodeSpec;
-import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.personalcontainers.manager.store.RaftRole;
-import org.personalcontainers.core.api.RecoveryDiagnosis;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.manager.store.Eventually.eventually;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.api.CallerIdentity;
+import org.personalcontainers.core.api.RecoveryDiagnosis;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.ledger.ClusterId;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.cluster.RequestContext;
+import org.personalcontainers.manager.preview.FreshNodes;
+import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.ClusterStateDocument;
+import org.personalcontainers.manager.recovery.ClusterRecovery;
+import org.personalcontainers.manager.store.DocumentContent;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.transport.http.BoundedHttpClient;
+import org.personalcontainers.transport.identity.ClusterCa;
 
 /** Damages the real store of a single manager, and rebuilds it from its export. */
 class StoreRebuilderTest {
   private static final DocumentName SECRET = new DocumentName("secret/token");
   private static final DocumentContent VALUE = DocumentContent.of("confidential");
 
-  private static final RequestContext LOCAL = RequestContext.of(new Caller("root", UserRole.ADMIN, "local"));
-private static final RequestContext REMOTE = RequestContext.of(new Caller("anna", UserRole.ADMIN, "192.0.2.1", CallerIdentity.Method.TOKEN, "1"));
+  private static final RequestContext LOCAL =
+      RequestContext.of(new Caller("root", UserRole.ADMIN, "local"));
+  private static final RequestContext REMOTE =
+      RequestContext.of(
+          new Caller("anna", UserRole.ADMIN, "192.0.2.1", CallerIdentity.Method.TOKEN, "1"));
 
-@TempDir private Path directory = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private SingleManagerFixture bootstrapAndStop() throws Exception {
     SingleManagerFixture fixture = new SingleManagerFixture(directory);
     ClusterId id = new ClusterId("test");
-    ClusterSpec spec = FreshNodes.spec(1).withNodes(new TreeMap<>(Map.of(SingleManagerFixture.PI1, NodeSpec.of(SingleManagerFixture.PI1, fixture.address()))));
+    ClusterSpec spec =
+        FreshNodes.spec(1)
+            .withNodes(
+                new TreeMap<>(
+                    Map.of(
+                        SingleManagerFixture.PI1,
+                        NodeSpec.of(SingleManagerFixture.PI1, fixture.address()))));
     try (ClusterLifecycle lifecycle = fixture.start()) {
-      lifecycle.bootstrap(fixture.address(), List.of(
-          ClusterStateDocument.write(ClusterState.initial(spec, Ledger.empty(id)), DocumentWrite.ABSENT),
-          new DocumentWrite.Put(new DocumentName("authority"), DocumentWrite.ABSENT, DocumentContent.of(ClusterCa.create(id).pem())),
-          new DocumentWrite.Put(SECRET, DocumentWrite.ABSENT, VALUE)));
-      eventually("the export", () -> Files.exists(fixture.paths().raftDirectory().resolve("export/~index.json")));
+      lifecycle.bootstrap(
+          fixture.address(),
+          List.of(
+              ClusterStateDocument.write(
+                  ClusterState.initial(spec, Ledger.empty(id)), DocumentWrite.ABSENT),
+              new DocumentWrite.Put(
+                  new DocumentName("authority"),
+                  DocumentWrite.ABSENT,
+                  DocumentContent.of(ClusterCa.create(id).pem())),
+              new DocumentWrite.Put(SECRET, DocumentWrite.ABSENT, VALUE)));
+      eventually(
+          "the export",
+          () -> Files.exists(fixture.paths().raftDirectory().resolve("export/~index.json")));
     }
     return fixture;
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {
-      "rm -r log snapshots",
-      "rm -r log metadata members addresses",
-      "for file in log/*; do head -c 4096 /dev/urandom > $file; done"})
+  @ValueSource(
+      strings = {
+        "rm -r log snapshots",
+        "rm -r log metadata members addresses",
+        "for file in log/*; do head -c 4096 /dev/urandom > $file; done"
+      })
   void recoversEncryptedDocumentsFromExport(String damage) throws Exception {
     SingleManagerFixture fixture = bootstrapAndStop();
     Path raft = fixture.paths().raftDirectory();
-    assertEquals(0, new ProcessBuilder("sh", "-c", damage).directory(raft.toFile()).start().waitFor());
+    assertEquals(
+        0, new ProcessBuilder("sh", "-c", damage).directory(raft.toFile()).start().waitFor());
 
     try (ClusterLifecycle lifecycle = fixture.start()) {
       ApiContext context = new ApiContext(lifecycle, InstantSource.system(), fixture.eventLog());
-      eventually("the election", () -> !lifecycle.isMember() || lifecycle.raftRole() instanceof RaftRole.Leader);
-      assertTrue(assertThrows(ApiException.class, context::state).error().remedy().contains("pcctl cluster recover"));
-      ClusterRecovery recovery = new ClusterRecovery(context, SingleManagerFixture.PI1, _ -> BoundedHttpClient.unix(directory.resolve("missing.sock")));
+      eventually(
+          "the election",
+          () -> !lifecycle.isMember() || lifecycle.raftRole() instanceof RaftRole.Leader);
+      assertTrue(
+          assertThrows(ApiException.class, context::state)
+              .error()
+              .remedy()
+              .contains("pcctl cluster recover"));
+      ClusterRecovery recovery =
+          new ClusterRecovery(
+              context,
+              SingleManagerFixture.PI1,
+              _ -> BoundedHttpClient.unix(directory.resolve("missing.sock")));
       RecoveryDiagnosis diagnosis = recovery.diagnose(LOCAL);
       assertEquals(RecoveryDiagnosis.Situation.RAFT_LOGS_LOST, diagnosis.situation());
-      assertEquals(403, assertThrows(ApiException.class, () -> recovery.rebuild(REMOTE, diagnosis.confirmation())).status());
-      var other = new RecoveryDiagnosis.Confirmation(diagnosis.situation(), 1, List.of(new NodeName("pi2")));
-      assertEquals(409, assertThrows(ApiException.class, () -> recovery.rebuild(LOCAL, other)).status());
+      assertEquals(
+          403,
+          assertThrows(ApiException.class, () -> recovery.rebuild(REMOTE, diagnosis.confirmation()))
+              .status());
+      var other =
+          new RecoveryDiagnosis.Confirmation(
+              diagnosis.situation(), 1, List.of(new NodeName("pi2")));
+      assertEquals(
+          409, assertThrows(ApiException.class, () -> recovery.rebuild(LOCAL, other)).status());
 
       recovery.rebuild(LOCAL, diagnosis.confirmation());
 
       assertEquals(2, context.state().epoch());
       assertEquals(VALUE, Objects.requireNonNull(lifecycle.documents().get(SECRET)).content());
-      assertTrue(assertThrows(ApiException.class, () -> recovery.diagnose(LOCAL)).error().message().startsWith("nothing to recover"));
+      assertTrue(
+          assertThrows(ApiException.class, () -> recovery.diagnose(LOCAL))
+              .error()
+              .message()
+              .startsWith("nothing to recover"));
       eventually("the new export", () -> Files.exists(raft.resolve("export/~index.json")));
-      assertTrue(Files.readString(raft.resolve("export/secret~token.json"), StandardCharsets.ISO_8859_1).startsWith("encrypted "));
+      assertTrue(
+          Files.readString(raft.resolve("export/secret~token.json"), StandardCharsets.ISO_8859_1)
+              .startsWith("encrypted "));
     }
     try (Stream<Path> files = Files.list(fixture.paths().stateDirectory())) {
-      assertEquals(1, files.filter(file -> file.toString().contains("raft.before-recovery") && Files.exists(file.resolve("export/cluster.json"))).count());
+      assertEquals(
+          1,
+          files
+              .filter(
+                  file ->
+                      file.toString().contains("raft.before-recovery")
+                          && Files.exists(file.resolve("export/cluster.json")))
+              .count());
     }
   }
 

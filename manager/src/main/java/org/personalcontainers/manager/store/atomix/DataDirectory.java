@@ -47,17 +47,17 @@ record DataDirectory(
     DocumentExporter exporter = new DocumentExporter(directory.resolve("export"));
     Path logPath = AtomicFiles.createDirectory(directory.resolve("log"));
     LogDamageCheck damageCheck = new LogDamageCheck(directory, new LogDirectory(logPath));
-damageCheck.run(snapshots.getCurrentSnapshotIndex(), exporter.exportedIndex());
+    damageCheck.run(snapshots.getCurrentSnapshotIndex(), exporter.exportedIndex());
     LogDirectory log = LogDirectory.open(logPath);
     log.removeInvalidLock(LocalMembershipService.toAtomix(settings.self()).id());
     RaftStorage storage = log.storage(settings.limits(), snapshots);
     MembershipFiles membershipFiles = new MembershipFiles(directory);
     membershipFiles.repair(storage, log.isUsed() || snapshots.newest().isPresent());
     new LogGapRepair(directory, log, storage, snapshots).repair();
-if (log.segments().isEmpty()) {
-// The repair may have discarded the log, which leaves the export as the newest copy.
-damageCheck.run(snapshots.getCurrentSnapshotIndex(), exporter.exportedIndex());
-}
+    if (log.segments().isEmpty()) {
+      // The repair may have discarded the log, which leaves the export as the newest copy.
+      damageCheck.run(snapshots.getCurrentSnapshotIndex(), exporter.exportedIndex());
+    }
     log.dropEmptySegment();
     log.compact(snapshots.getCurrentSnapshotIndex());
     return new DataDirectory(

@@ -88,6 +88,14 @@ final class RaftNode
       return node;
     } catch (IOException | RuntimeException e) {
       dataDirectory.close();
+      // Atomix wraps the errors of the disk, which can be temporary. Any other is about the
+      // content.
+      if (e instanceof RuntimeException
+          && !(e.getCause() instanceof IOException)
+          && AtomixStore.hasDamagedLog(settings.directory())) {
+        throw new RaftDataLostException(
+            "the files in " + settings.directory() + " are corrupt: " + e);
+      }
       throw e;
     }
   }
