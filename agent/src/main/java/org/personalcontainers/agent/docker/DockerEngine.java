@@ -364,6 +364,11 @@ public final class DockerEngine implements DockerDaemon {
   }
 
   @Override
+  public DaemonResult unpin(StackName stack, ServiceName service) {
+    return LocalDataPlacement.unpin(api, stack, service);
+  }
+
+  @Override
   public Fact<RenderedStack> pinToLocalData(
       StackName name, RenderedStack stack, Set<ServiceName> services) {
     String self =

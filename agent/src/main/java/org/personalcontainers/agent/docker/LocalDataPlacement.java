@@ -2,6 +2,7 @@ package org.personalcontainers.agent.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +22,9 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
@@ -41,6 +44,9 @@ record LocalDataPlacement(
     List<SwarmStackService> running,
     List<JsonNode> tasks,
     String localNodeId) {
+  /** Marks a service whose host name constraint was added because of its local files. */
+  private static final String PINNED_LABEL = "org.personalcontainers.pinned-to-files";
+
   private static final String HOSTNAME_CONSTRAINT = "node.hostname == ";
 
   /** The role constraints that allow a service to run on a swarm manager. */
@@ -114,13 +120,56 @@ record LocalDataPlacement(
    * already running are first pinned in place, without any other change.
    */
   RenderedStack apply(DockerApiClient api, RenderedStack stack, Set<ServiceName> services) {
-    return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
-            instanceof ComposeParseResult.Parsed(var file, var _)
-        ? new RenderedStack(
-            ComposeYaml.withConstraints(file, pinRunningServices(api, constraints(file, services))),
-            stack.configs(),
-            stack.secrets())
-        : stack;
+    if (!(ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+        instanceof ComposeParseResult.Parsed(var file, var _))) {
+      return stack;
+    }
+    Map<ServiceName, String> constraints = pinRunningServices(api, constraints(file, services));
+    Map<ServiceName, String> labels = new TreeMap<>(constraints);
+    labels.replaceAll((_, _) -> "true");
+    String pinned = ComposeYaml.withConstraints(file, constraints);
+    return new RenderedStack(
+        ComposeYaml.parse("-", pinned, VariableValues.NONE)
+                instanceof ComposeParseResult.Parsed(var constrained, var _)
+            ? ComposeYaml.withDeployLabel(constrained, PINNED_LABEL, labels)
+            : pinned,
+        stack.configs(),
+        stack.secrets());
+  }
+
+  /** Returns the bind mounts of a service that is pinned to its files. */
+  static Optional<List<HostPath>> pinnedTo(JsonNode spec) {
+    if (!spec.path("Labels").has(PINNED_LABEL)) {
+      return Optional.empty();
+    }
+    List<HostPath> paths = new ArrayList<>();
+    for (JsonNode mount : spec.at("/TaskTemplate/ContainerSpec/Mounts")) {
+      try {
+        paths.add(new HostPath(Path.of(mount.path("Source").asText()).normalize().toString()));
+      } catch (IllegalArgumentException notAHostPath) {
+        // A named volume, a tmpfs or a template.
+      }
+    }
+    return Optional.of(paths);
+  }
+
+  /** Swarm replaces no task if only the constraints change and its node still meets them. */
+  static DaemonResult unpin(DockerApiClient api, StackName stack, ServiceName name) {
+    return api.getAndApply(
+        "/services/" + stack + "_" + name,
+        service -> {
+          ObjectNode spec = service.path("Spec").deepCopy();
+          if (spec.withObject("/Labels").remove(PINNED_LABEL) == null) {
+            return new DaemonResult.Done();
+          }
+          spec.withArray("/TaskTemplate/Placement/Constraints")
+              .removeIf(constraint -> constraint.asText().startsWith(HOSTNAME_CONSTRAINT));
+          return DockerResults.from(
+              api.post(
+                  "/services/%s/update?version=%d"
+                      .formatted(service.path("ID").asText(), SwarmNodeMapper.version(service)),
+                  spec));
+        });
   }
 
   private Map<ServiceName, String> pinRunningServices(
@@ -153,6 +202,7 @@ record LocalDataPlacement(
   private static void pin(DockerApiClient api, SwarmStackService service, String constraint) {
     ObjectNode spec = service.json().path("Spec").deepCopy();
     spec.withArray("/TaskTemplate/Placement/Constraints").add(constraint);
+    spec.withObject("/Labels").put(PINNED_LABEL, "true");
     api.post("/services/" + service.id() + "/update?version=" + service.status().version(), spec);
   }
 

@@ -72,7 +72,8 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
             .filter(JsonNode::isNumber)
             .map(SwarmStackService::nonNegative),
         time(service.at("/UpdateStatus/StartedAt")),
-        Optional.empty());
+        Optional.empty(),
+        LocalDataPlacement.pinnedTo(spec));
   }
 
   static Optional<Instant> time(JsonNode text) {

@@ -81,6 +81,7 @@ final class GlusterPoolStepExecutor {
     return switch (step) {
       case StorageStep.ProbePeer probe -> probe(probe, pool);
       case StorageStep.CreateVolume create -> create(create, pool);
+      case StorageStep.ConvertDirectory convert -> convert(convert, pool);
       case StorageStep.DeleteIncompleteVolume delete -> deleteIncomplete(delete);
       case StorageStep.DeleteVolume delete ->
           withVolume(delete.volume(), delete.expected(), this::stopAndDelete);
@@ -140,6 +141,33 @@ final class GlusterPoolStepExecutor {
           }
           return createOnEmptyBricks(step);
         });
+  }
+
+  private StepResult convert(StorageStep.ConvertDirectory step, GlusterPool pool) {
+    return ifLocalBricksMatch(
+        step.volume(),
+        List.of(step.directory()),
+        _ -> true,
+        () ->
+            StepResults.ifKnown(
+                gluster.volumes(), volumes -> convert(step, pool, volumes.get(step.volume()))));
+  }
+
+  /** Sets the options before the start, because they restrict access to the files. */
+  private StepResult convert(
+      StorageStep.ConvertDirectory step, GlusterPool pool, @Nullable GlusterVolume existing) {
+    if (existing != null && !consistsOf(existing, List.of(step.directory()), pool)) {
+      return StepResults.stale("volume " + step.volume() + " already exists with different bricks");
+    }
+    DaemonResult result =
+        existing == null
+            ? gluster.createFromDirectory(step.volume(), step.directory())
+            : new DaemonResult.Done();
+    if (result instanceof DaemonResult.Done) {
+      result = gluster.set(step.volume(), step.options());
+    }
+    return StepResults.from(
+        result instanceof DaemonResult.Done ? gluster.start(step.volume()) : result);
   }
 
   private boolean consistsOf(

@@ -155,6 +155,15 @@ final class LocalStorageStepExecutor {
             "check what is mounted at " + step.mountPoint() + " (findmnt) and unmount it");
   }
 
+  StepResult unmountDirectory(StorageStep.UnmountDirectory step) {
+    return StepResults.from(host.unmountDirectory(step.mountPoint(), step.directory()));
+  }
+
+  StepResult switchMount(StorageStep.SwitchMount step) {
+    return StepResults.from(
+        host.switchMount(step.volume(), step.mountPoint(), step.directory(), step.servers()));
+  }
+
   StepResult createDirectories(StorageStep.CreateDirectories step) {
     return StepResults.ifKnown(
         host.mounts(), mounts -> createDirectories(step, mounts.get(step.mountPoint())));

@@ -103,6 +103,11 @@ final class StackStepExecutor {
         .anyMatch(content -> !stack.compose().contains(content.value()));
   }
 
+  StepResult unpin(SwarmStep.UnpinService step) {
+    return SwarmStepExecutor.withSwarm(
+        docker, step.swarm(), _ -> StepResults.from(docker.unpin(step.stack(), step.service())));
+  }
+
   StepResult remove(SwarmStep.RemoveStack step) {
     return SwarmStepExecutor.withSwarm(
         docker,

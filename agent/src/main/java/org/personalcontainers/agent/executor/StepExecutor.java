@@ -67,6 +67,8 @@ public final class StepExecutor {
       case StorageStep.StartBrick start -> localStorage.startBrick(start);
       case StorageStep.CreateBrick create -> localStorage.createBrick(create);
       case StorageStep.MountVolume mount -> localStorage.mountVolume(mount);
+      case StorageStep.UnmountDirectory unmount -> localStorage.unmountDirectory(unmount);
+      case StorageStep.SwitchMount change -> localStorage.switchMount(change);
       case StorageStep.CreateDirectories create -> localStorage.createDirectories(create);
     };
   }
@@ -90,6 +92,7 @@ public final class StepExecutor {
       case SwarmStep.CreateMacvlan create -> networks.createMacvlan(create);
       case SwarmStep.DeployStack deploy -> stacks.deploy(deploy);
       case SwarmStep.RemoveStack remove -> stacks.remove(remove);
+      case SwarmStep.UnpinService unpin -> stacks.unpin(unpin);
     };
   }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.personalcontainers.agent.docker.ContainerStopper;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -53,6 +54,7 @@ public final class LinuxHost implements HostSystem {
   private final DockerGidConfigurer group;
   private final BrickDirectories bricks;
   private final MountController mounts;
+  private final MountSwitcher switcher;
   private final SystemdJobs jobs;
   private final TraefikConfigWriter ingress;
   private final InternalIngressForwarder internalIngress;
@@ -78,6 +80,7 @@ public final class LinuxHost implements HostSystem {
     this.group = new DockerGidConfigurer(files, runner);
     this.bricks = new BrickDirectories(files, runner);
     this.mounts = new MountController(files, runner);
+    this.switcher = new MountSwitcher(files, runner, mounts);
     this.jobs = new SystemdJobs(files, runner);
     this.ingress = new TraefikConfigWriter(files, new DockerBridge(runner), responder);
     this.internalIngress = new InternalIngressForwarder(files, runner);
@@ -332,6 +335,26 @@ public final class LinuxHost implements HostSystem {
       case MountStatus.Source.Directory mounted ->
           mount(new MountUnit(mountPoint, source, List.of()));
     };
+  }
+
+  @Override
+  public DaemonResult unmountDirectory(HostPath mountPoint, HostPath directory) {
+    return attempt(() -> switcher.unmount(mountPoint, directory));
+  }
+
+  @Override
+  public DaemonResult switchMount(
+      VolumeName volume, HostPath mountPoint, HostPath directory, List<NodeName> servers) {
+    MountUnit unit = new MountUnit(mountPoint, new MountStatus.Source.Volume(volume), servers);
+    return attempt(() -> switcher.switchTo(unit, directory));
+  }
+
+  /** Returns the names of the services and other containers that use a directory. */
+  List<String> usersOf(HostPath directory) throws IOException {
+    return switcher.containersUsing(directory).stream()
+        .map(ContainerStopper.Container::name)
+        .distinct()
+        .toList();
   }
 
   private DaemonResult mount(MountUnit unit) {

@@ -145,6 +145,23 @@ public final class MountTable {
         .isPresent();
   }
 
+  /**
+   * Returns whether a process with that mount table has a bind mount of the directory or a part of
+   * it.
+   */
+  boolean isBoundIn(HostPath directory, MountTable process) {
+    return beneath(directory.value())
+        .filter(
+            disk ->
+                process.entries.stream()
+                    .anyMatch(
+                        entry ->
+                            entry.device().equals(disk.device())
+                                && isWithin(
+                                    entry.root(), pathInFilesystem(disk, directory.value()))))
+        .isPresent();
+  }
+
   /** Returns the mount that would be visible at the mount point if nothing were mounted there. */
   private Optional<MountEntry> beneath(String mountPoint) {
     return visible().stream()

@@ -64,6 +64,8 @@ final class LedgerEntryRules {
       case LedgerEntry.VolumeCreated created -> check(step, created);
       case LedgerEntry.DirectoryPending pending -> check(step, pending);
       case LedgerEntry.DirectoryCreated created -> check(step, created);
+      case LedgerEntry.DirectoryConverted converted ->
+          new ReplicationRules(context, violations).check(step, converted);
       case LedgerEntry.DirectoryReplaced replaced -> check(step, replaced);
       case LedgerEntry.BrickReplacementPending pending -> check(step, pending);
       case LedgerEntry.BrickReplaced replaced -> check(step, replaced);

@@ -51,6 +51,7 @@ final class LedgerRules {
       case SwarmStep.CreateMacvlan create -> requireCreated(create, create.swarm());
       case SwarmStep.DeployStack deploy -> requireCreated(deploy, deploy.swarm());
       case SwarmStep.RemoveStack remove -> requireCreated(remove, remove.swarm());
+      case SwarmStep.UnpinService unpin -> requireCreated(unpin, unpin.swarm());
       case SwarmStep.CreateMacvlanRange create -> checkRange(create);
       default -> {}
     }

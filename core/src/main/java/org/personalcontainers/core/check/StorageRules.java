@@ -41,6 +41,10 @@ final class StorageRules {
       case StorageStep.StartBrick start ->
           violations.requireKnown(status.bricks(), "brick status", start);
       case StorageStep.MountVolume mount -> checkMount(mount, status);
+      case StorageStep.UnmountDirectory unmount ->
+          new ReplicationRules(context, violations).check(unmount);
+      case StorageStep.SwitchMount change ->
+          new ReplicationRules(context, violations).check(change, isStarted(change.volume()));
       case StorageStep.CreateDirectories directories -> checkDirectories(directories, status);
     }
   }
@@ -51,6 +55,8 @@ final class StorageRules {
       case StorageStep.ProbePeer probe ->
           new PeerProbeRules(context, violations).check(probe, status);
       case StorageStep.CreateVolume create -> checkCreate(create, status);
+      case StorageStep.ConvertDirectory convert ->
+          new ReplicationRules(context, violations).check(convert, status);
       case StorageStep.DeleteIncompleteVolume delete -> checkDelete(delete, status);
       case StorageStep.DeleteVolume delete ->
           requireVolume(delete, status, delete.volume(), delete.expected());

@@ -52,6 +52,10 @@ final class SwarmRules {
       case SwarmStep.CreateMacvlanRange create -> checkRange(create, status);
       case SwarmStep.DeployStack deploy -> checkStack(deploy, status);
       case SwarmStep.RemoveStack remove -> checkStack(remove, status);
+      case SwarmStep.UnpinService unpin -> {
+        checkStack(unpin, status);
+        new ReplicationRules(context, violations).check(unpin, status);
+      }
     }
   }
 

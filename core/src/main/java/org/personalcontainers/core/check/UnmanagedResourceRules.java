@@ -102,6 +102,7 @@ final class UnmanagedResourceRules {
       case LedgerEntry.SwarmCreated created -> {}
       case LedgerEntry.VolumeCreated created -> {}
       case LedgerEntry.DirectoryCreated created -> {}
+      case LedgerEntry.DirectoryConverted converted -> requireVolume(step, converted.volume());
       case LedgerEntry.BrickSetEntry change -> requireVolume(step, change.volume());
       case LedgerEntry.PeerDetached detached -> requireMember(step, detached.node());
       case LedgerEntry.BrickReplaced replaced -> {}

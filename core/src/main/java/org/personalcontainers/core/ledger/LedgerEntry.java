@@ -79,6 +79,9 @@ public sealed interface LedgerEntry {
 
   record DirectoryCreated(VolumeName volume, NodeName node) implements LedgerEntry {}
 
+  /** A local volume is now a Gluster volume, with this node's directory as its only brick. */
+  record DirectoryConverted(VolumeName volume, NodeName node, VolumeId id) implements LedgerEntry {}
+
   /** The operator approved replacing a lost directory with an empty one. */
   record DirectoryReplaced(VolumeName volume, BrickLocation lost, BrickLocation replacement)
       implements LedgerEntry {}

@@ -53,6 +53,7 @@ public final class LedgerWriter {
       case LedgerEntry.VolumeCreated created -> recordVolumeCreated(ledger, created);
       case LedgerEntry.DirectoryPending pending -> recordDirectoryPending(ledger, pending);
       case LedgerEntry.DirectoryCreated created -> recordDirectoryCreated(ledger, created);
+      case LedgerEntry.DirectoryConverted converted -> convertDirectory(ledger, converted);
       case LedgerEntry.DirectoryReplaced replaced -> replaceDirectory(ledger, replaced);
       case LedgerEntry.BrickReplacementPending pending -> recordReplacementPending(ledger, pending);
       case LedgerEntry.BrickReplaced replaced -> recordBrickReplaced(ledger, replaced);
@@ -214,6 +215,19 @@ public final class LedgerWriter {
       return written(ledger.with(entry.volume(), new VolumeRecord.Local(newPending, newCreated)));
     }
     return rejected("no directory of volume " + entry.volume() + " is pending on " + entry.node());
+  }
+
+  private static Outcome convertDirectory(Ledger ledger, LedgerEntry.DirectoryConverted entry) {
+    if (ledger.volumes().get(entry.volume()) instanceof VolumeRecord.Local local
+        && local.created().containsKey(entry.node())
+        && ledger.operations().runningOn(entry.volume()).isPresent()) {
+      return written(
+          ledger.with(
+              entry.volume(),
+              new VolumeRecord.Created(
+                  entry.id(), List.of(local.created().get(entry.node())), Optional.empty())));
+    }
+    return rejected("volume " + entry.volume() + " is not being replicated from " + entry.node());
   }
 
   private static Outcome replaceDirectory(Ledger ledger, LedgerEntry.DirectoryReplaced entry) {

@@ -2,9 +2,12 @@ package org.personalcontainers.core.operation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
@@ -110,6 +113,58 @@ public sealed interface OperationTask {
     @Override
     public boolean cancelable() {
       return false;
+    }
+  }
+
+  /**
+   * Turns a local volume into a replicated one. The running operation is the operator's approval of
+   * one restart of the services that use it.
+   *
+   * @param source the node whose directory becomes the first brick
+   * @param directories each node's local directory; none of them is deleted
+   */
+  record ReplicateVolume(
+      VolumeName name, NodeName source, SortedMap<NodeName, HostPath> directories)
+      implements OperationTask {
+    public ReplicateVolume {
+      directories = SortedCopies.copy(directories);
+    }
+
+    /**
+     * Returns the task of the volume's latest replication, unless it has succeeded or was canceled.
+     */
+    public static Optional<ReplicateVolume> unfinished(Ledger ledger, VolumeName volume) {
+      return ledger.operations().all().reversed().stream()
+          .filter(
+              operation ->
+                  operation.task() instanceof ReplicateVolume task && task.name.equals(volume))
+          .findFirst()
+          .filter(
+              operation ->
+                  operation.isRunning()
+                      || (operation.state() == Operation.State.FAILED
+                          && ledger.volumes().get(volume) instanceof VolumeRecord.Created))
+          .map(operation -> (ReplicateVolume) operation.task());
+    }
+
+    @Override
+    public String description() {
+      return "replicate volume " + name;
+    }
+
+    @Override
+    public Optional<VolumeName> volume() {
+      return Optional.of(name);
+    }
+
+    @Override
+    public boolean cancelable() {
+      return true;
+    }
+
+    @Override
+    public boolean cancelable(Ledger ledger) {
+      return ledger.volumes().get(name) instanceof VolumeRecord.Local;
     }
   }
 }

@@ -121,4 +121,7 @@ public interface DockerDaemon {
 
   /** Removes a stack, except for its volumes. */
   DaemonResult remove(StackName name);
+
+  /** Removes the constraint that {@link #pinToLocalData} added to a service. No task restarts. */
+  DaemonResult unpin(StackName stack, ServiceName service);
 }

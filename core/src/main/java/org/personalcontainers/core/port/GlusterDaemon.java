@@ -62,6 +62,11 @@ public interface GlusterDaemon {
       int arbiters,
       SortedMap<String, String> options);
 
+  /**
+   * Creates a volume whose only brick is a directory on this node. The directory keeps its files.
+   */
+  DaemonResult createFromDirectory(VolumeName volume, BrickLocation directory);
+
   /** Stops a started volume and its bricks. */
   DaemonResult stop(VolumeName volume);
 

@@ -113,6 +113,19 @@ public interface HostSystem {
   DaemonResult mount(
       VolumeName volume, HostPath mountPoint, MountStatus.Source source, List<NodeName> servers);
 
+  /**
+   * Unmounts a local directory, now and for future boots. Running containers keep it. Rejected if a
+   * process of the host uses the mount.
+   */
+  DaemonResult unmountDirectory(HostPath mountPoint, HostPath directory);
+
+  /**
+   * Unmounts a local directory, stops the containers that use it, mounts the volume in its place,
+   * and starts the containers again.
+   */
+  DaemonResult switchMount(
+      VolumeName volume, HostPath mountPoint, HostPath directory, List<NodeName> servers);
+
   /** Creates the standard directories. Rejected if nothing is mounted at the mount point. */
   DaemonResult createStandardDirectories(HostPath mountPoint, VolumeSpec.Layout layout);
 

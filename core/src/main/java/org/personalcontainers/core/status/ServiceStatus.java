@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.spec.HostPath;
 
 /**
  * A service of a stack, as reported by the swarm managers.
@@ -20,6 +21,8 @@ import org.personalcontainers.core.image.ImageReference;
  * @param replicas the number of replicas in the service's spec; empty for global services and jobs
  * @param updateStart identifies swarm's last update of the service; a rollback does not change it
  * @param lastExit present if a container exited and the service has not recovered from it
+ * @param pinnedTo its bind mounts, if it is pinned to a node because one of them is in a local
+ *     volume
  */
 public record ServiceStatus(
     String image,
@@ -32,7 +35,8 @@ public record ServiceStatus(
     long version,
     Optional<Integer> replicas,
     Optional<Instant> updateStart,
-    Optional<Exit> lastExit) {
+    Optional<Exit> lastExit,
+    Optional<List<HostPath>> pinnedTo) {
   /** The start of the error of a task whose image could not be pulled. */
   public static final String PULL_ERROR = "cannot pull image ";
 
@@ -108,6 +112,7 @@ public record ServiceStatus(
             1,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -129,6 +134,7 @@ public record ServiceStatus(
     private Optional<Integer> replicas;
     private Optional<Instant> updateStart;
     private Optional<Exit> lastExit;
+    private Optional<List<HostPath>> pinnedTo;
 
     private Builder(ServiceStatus from) {
       image = from.image;
@@ -142,6 +148,7 @@ public record ServiceStatus(
       replicas = from.replicas;
       updateStart = from.updateStart;
       lastExit = from.lastExit;
+      pinnedTo = from.pinnedTo;
     }
 
     public Builder image(String value) {
@@ -199,6 +206,11 @@ public record ServiceStatus(
       return this;
     }
 
+    public Builder pinnedTo(List<HostPath> value) {
+      pinnedTo = Optional.of(List.copyOf(value)).filter(paths -> !paths.isEmpty());
+      return this;
+    }
+
     public ServiceStatus build() {
       return new ServiceStatus(
           image,
@@ -211,7 +223,8 @@ public record ServiceStatus(
           version,
           replicas,
           updateStart,
-          lastExit);
+          lastExit,
+          pinnedTo);
     }
   }
 }

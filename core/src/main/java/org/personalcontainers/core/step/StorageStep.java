@@ -575,6 +575,100 @@ public sealed interface StorageStep extends NodeStep {
     }
   }
 
+  /**
+   * Creates and starts a volume whose only brick is the directory of a local volume. No file is
+   * changed.
+   */
+  record ConvertDirectory(
+      NodeName node, VolumeName volume, BrickLocation directory, SortedMap<String, String> options)
+      implements PoolStep {
+    public ConvertDirectory {
+      options = SortedCopies.copy(options);
+    }
+
+    @Override
+    public String action() {
+      return "create volume " + volume + " with the files in " + directory.path();
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      VolumeId id = new VolumeId("(new volume " + volume + ")");
+      GlusterVolume started =
+          GlusterVolume.builder(volume, id, List.of(state.brick(directory, Brick.State.ONLINE)))
+              .state(GlusterVolume.State.STARTED)
+              .options(options)
+              .pendingHeals(Fact.known(0))
+              .build();
+      state.updateVolumes(all -> SortedCopies.with(all, volume, started));
+      state.putBrick(directory, volume, new BrickContent.Claimed(id));
+    }
+  }
+
+  /** Unmounts a local directory, so that no new container uses it. Running containers keep it. */
+  record UnmountDirectory(NodeName node, VolumeName volume, HostPath mountPoint, HostPath directory)
+      implements StorageStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
+    }
+
+    @Override
+    public String action() {
+      return "unmount directory " + directory + " from " + mountPoint + " (its files are kept)";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.update(
+          node,
+          status ->
+              status.withMounts(status.mounts().map(all -> SortedCopies.without(all, mountPoint))));
+    }
+  }
+
+  /**
+   * Mounts a replicated volume in place of a local directory, and restarts the containers that use
+   * the directory.
+   */
+  record SwitchMount(
+      NodeName node,
+      VolumeName volume,
+      HostPath mountPoint,
+      HostPath directory,
+      List<NodeName> servers)
+      implements StorageStep {
+    public SwitchMount {
+      servers = List.copyOf(servers);
+    }
+
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
+    }
+
+    @Override
+    public Impact impact() {
+      return Impact.DISRUPTIVE;
+    }
+
+    @Override
+    public String action() {
+      return "mount volume "
+          + volume
+          + " at "
+          + mountPoint
+          + " and restart the containers that use it";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      MountStatus.Source source = new MountStatus.Source.Volume(volume);
+      state.update(
+          node, status -> withMount(status, mountPoint, source, MountStatus.Tree.COMPLETE));
+    }
+  }
+
   /** Creates the standard directories in a volume, with their owners and modes. */
   record CreateDirectories(
       NodeName node, VolumeName volume, HostPath mountPoint, VolumeSpec.Layout tree)

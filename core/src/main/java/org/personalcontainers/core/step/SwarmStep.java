@@ -1,6 +1,7 @@
 package org.personalcontainers.core.step;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -426,6 +427,40 @@ public sealed interface SwarmStep extends NodeStep {
     @Override
     public void predict(PredictedState state) {
       state.updateSwarm(current -> current.withoutStack(stack));
+    }
+  }
+
+  /** Lets a service that was pinned to its local files run on any node. Its tasks keep running. */
+  record UnpinService(NodeName node, SwarmId swarm, StackName stack, ServiceName service)
+      implements SwarmStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.STACK, stack));
+    }
+
+    @Override
+    public String action() {
+      return "allow service " + stack + "_" + service + " to run on any node";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateSwarm(this::unpinned);
+    }
+
+    private SwarmStatus unpinned(SwarmStatus current) {
+      return current
+          .stacks()
+          .ifKnown()
+          .map(stacks -> stacks.get(stack))
+          .map(
+              found -> {
+                TreeMap<ServiceName, ServiceStatus> services = new TreeMap<>(found.services());
+                services.computeIfPresent(
+                    service, (_, old) -> old.toBuilder().pinnedTo(List.of()).build());
+                return current.withStack(stack, new StackStatus(services));
+              })
+          .orElse(current);
     }
   }
 

@@ -40,6 +40,7 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.VolumeCreated created -> Impact.SAFE;
       case LedgerEntry.DirectoryPending pending -> Impact.SAFE;
       case LedgerEntry.DirectoryCreated created -> Impact.SAFE;
+      case LedgerEntry.DirectoryConverted converted -> Impact.SAFE;
       case LedgerEntry.BrickReplacementPending pending -> Impact.SAFE;
       case LedgerEntry.BrickReplaced replaced -> Impact.SAFE;
       case LedgerEntry.BrickSetEntry _, LedgerEntry.PeerDetached _ -> Impact.SAFE;
@@ -103,6 +104,8 @@ public record WriteLedger(LedgerEntry entry) implements Step {
               + location.path()
               + " on "
               + location.node();
+      case LedgerEntry.DirectoryConverted(var volume, var node, var _) ->
+          "that the directory on " + node + " is the first brick of volume " + volume;
       case LedgerEntry.DirectoryCreated(var volume, var node) ->
           "that the directory of volume " + volume + " was created on " + node;
       case LedgerEntry.DirectoryReplaced(var volume, var lost, var replacement) ->

@@ -217,4 +217,15 @@ final class ShellHost implements HostSystem {
   public DaemonResult setStorageTls(boolean enabled) {
     throw unsupported();
   }
+
+  @Override
+  public DaemonResult unmountDirectory(HostPath mountPoint, HostPath directory) {
+    throw unsupported();
+  }
+
+  @Override
+  public DaemonResult switchMount(
+      VolumeName volume, HostPath mountPoint, HostPath directory, List<NodeName> servers) {
+    throw unsupported();
+  }
 }

@@ -160,6 +160,11 @@ public final class GlusterCliAdapter implements GlusterDaemon {
   }
 
   @Override
+  public DaemonResult createFromDirectory(VolumeName volume, BrickLocation directory) {
+    return runPoolWide(() -> volumes.createFromDirectory(volume, directory));
+  }
+
+  @Override
   public DaemonResult delete(VolumeName volume) {
     return runPoolWide(() -> volumes.delete(volume));
   }

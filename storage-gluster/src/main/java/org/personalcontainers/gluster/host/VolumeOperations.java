@@ -52,6 +52,19 @@ final class VolumeOperations {
                 options));
   }
 
+  /** Forced, because an interrupted attempt leaves a volume-id xattr on the directory. */
+  DaemonResult createFromDirectory(VolumeName volume, BrickLocation directory) {
+    return hostsFile
+        .findBlocker(List.of(directory.node()))
+        .orElseGet(
+            () ->
+                localBricks.syncAfter(
+                    gluster
+                        .run(TIMEOUT, "volume", "create", volume.value(), brick(directory), "force")
+                        .toResult(),
+                    List.of(directory)));
+  }
+
   private Optional<DaemonResult> findBlocker(List<BrickLocation> locations) {
     return hostsFile
         .findBlocker(locations.stream().map(BrickLocation::node).toList())

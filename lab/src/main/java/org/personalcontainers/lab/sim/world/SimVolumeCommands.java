@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.VolumeId;
@@ -58,6 +59,37 @@ final class SimVolumeCommands {
           }
           Optional<DaemonResult> disconnected = disconnected(machine, locations);
           return disconnected.orElseGet(() -> claimAndCreate(name, locations, arbiters, options));
+        });
+  }
+
+  /** Claims the directory whatever it contains. */
+  DaemonResult createFromDirectory(VolumeName name, BrickLocation location) {
+    return inTransaction(
+        380,
+        () -> {
+          BrickFiles.Directory directory = machine.bricks().directory(name, location.number());
+          if (machine.disks().gluster.volumes().containsKey(name) || directory == null) {
+            return new DaemonResult.Rejected(
+                "Volume " + name + " already exists, or its directory is missing");
+          }
+          VolumeId id = new VolumeId(world.nextId("volume"));
+          BrickFiles.Directory claimed =
+              new BrickFiles.Directory(
+                  new BrickContent.Claimed(id), directory.kind(), 0, directory.tree());
+          machine.effect(
+              "claim of " + location.path(),
+              () -> machine.writeBricks(machine.bricks().with(name, location, claimed)));
+          commit(
+              "volume " + name,
+              name,
+              new Definition(
+                  id,
+                  1,
+                  GlusterVolume.State.CREATED,
+                  0,
+                  brickEntries(List.of(location)),
+                  new TreeMap<>()));
+          return new DaemonResult.Done();
         });
   }
 

@@ -298,6 +298,12 @@ final class SimulatedDocker implements DockerDaemon {
         "removal of stack " + name, leadership -> SwarmStacks.remove(leadership.state(), name));
   }
 
+  /** The simulated swarm pins no services. */
+  @Override
+  public DaemonResult unpin(StackName stack, ServiceName service) {
+    return submitToLeader("unpinning of " + service, _ -> SwarmDecision.done());
+  }
+
   private Subnet pool(SwarmLeadership leadership) {
     return world.swarms().pool(leadership.state().id());
   }

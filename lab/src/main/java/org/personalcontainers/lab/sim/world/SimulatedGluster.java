@@ -194,6 +194,11 @@ final class SimulatedGluster implements GlusterDaemon {
   }
 
   @Override
+  public DaemonResult createFromDirectory(VolumeName volume, BrickLocation directory) {
+    return ifResponsive(() -> commands.createFromDirectory(volume, directory));
+  }
+
+  @Override
   public DaemonResult delete(VolumeName volume) {
     return onVolume(volume, definition -> commands.delete(volume, definition));
   }

@@ -298,6 +298,31 @@ final class SimulatedHost implements HostSystem {
     return write("mount at " + point, () -> mounts.mount(point, unit));
   }
 
+  @Override
+  public DaemonResult unmountDirectory(HostPath point, HostPath directory) {
+    MountStatus.Source source = new MountStatus.Source.Directory(directory);
+    return write(
+        "unmount of " + point,
+        () -> {
+          if (mounts.at(point).filter(unit -> unit.source().equals(source)).isPresent()) {
+            mounts.unmount(point);
+          }
+          SimMountUnit unit = machine.disks().units.get(point);
+          if (unit != null && unit.source().equals(source)) {
+            machine.disks().units = SortedCopies.without(machine.disks().units, point);
+          }
+        });
+  }
+
+  @Override
+  public DaemonResult switchMount(
+      VolumeName volume, HostPath point, HostPath directory, List<NodeName> servers) {
+    DaemonResult unmounted = unmountDirectory(point, directory);
+    return unmounted instanceof DaemonResult.Done
+        ? mount(volume, point, new MountStatus.Source.Volume(volume), servers)
+        : unmounted;
+  }
+
   private void storeUnit(HostPath point, SimMountUnit unit) {
     TreeMap<HostPath, SimMountUnit> updated = new TreeMap<>(machine.disks().units);
     updated.put(point, unit);

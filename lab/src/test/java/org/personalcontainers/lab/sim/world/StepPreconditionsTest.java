@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -110,7 +111,8 @@ class StepPreconditionsTest {
             pi(1), SWARM, new SwarmNetwork.Macvlan(NETWORK, new NetworkName("lan"))),
         range("172.20.20.208"),
         new SwarmStep.DeployStack(pi(1), SWARM, BLOG, ContentHash.of(new byte[0])),
-        new SwarmStep.RemoveStack(pi(1), SWARM, BLOG));
+        new SwarmStep.RemoveStack(pi(1), SWARM, BLOG),
+        new SwarmStep.UnpinService(pi(1), SWARM, BLOG, new ServiceName("web")));
   }
 
   private static SwarmStep.CreateMacvlanRange range(String first) {
@@ -142,12 +144,15 @@ class StepPreconditionsTest {
         new StorageStep.RemoveBricks(
             pi(1), DOCKER, VOLUME, List.of(location(1, 1)), 2, StorageStep.RemoveBricks.Loss.NONE),
         new StorageStep.DetachPeer(pi(1), pi(2), PEER),
+        new StorageStep.ConvertDirectory(pi(1), DOCKER, location(1, 1), new TreeMap<>()),
         new StorageStep.HealVolume(pi(1), DOCKER, VOLUME));
   }
 
   private static List<NodeStep> diskSteps() {
     return List.of(
         new StorageStep.RestorePeer(pi(1), new PeerId("unknown-peer"), PEER),
+        new StorageStep.UnmountDirectory(pi(1), DOCKER, MOUNT_POINT, WorldFixture.ROOT),
+        new StorageStep.SwitchMount(pi(1), DOCKER, MOUNT_POINT, WorldFixture.ROOT, List.of()),
         new StorageStep.CreateBrick(
             pi(1), DOCKER, new BrickLocation(pi(1), WorldFixture.ROOT, 1, new BrickId("x"))),
         new StorageStep.MountVolume(
@@ -198,6 +203,8 @@ class StepPreconditionsTest {
               || step instanceof SwarmStep.CreateMacvlanRange
               || step instanceof StorageStep.DetachPeer
               || step instanceof StorageStep.MountVolume
+              || step instanceof StorageStep.UnmountDirectory
+              || step instanceof StorageStep.SwitchMount
               || step instanceof StorageStep.CreateDirectories;
       if (!expectsNothing) {
         assertInstanceOf(StepResult.Stale.class, cluster.execute(step), step.toString());

@@ -1,0 +1,65 @@
+package org.personalcontainers.agent.host;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.status.DirectoryContents;
+import org.personalcontainers.gluster.host.BrickFileWalker;
+import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.http.ServerRequest;
+import org.personalcontainers.transport.http.ServerResponse;
+
+/** Handles GET /v1/directory-contents, which summarizes the directory of a local volume. */
+public record DirectoryContentsEndpoint(LinuxHost host) implements RequestHandler {
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(3);
+
+  @Override
+  public ServerResponse handle(ServerRequest request) {
+    try {
+      HostPath path = new HostPath(request.query().getOrDefault("path", ""));
+      if (host.brickRoots().values().stream().flatMap(List::stream).noneMatch(path::isBelow)) {
+        return ServerResponse.error(ErrorCode.NOT_FOUND, path + " does not belong to a volume");
+      }
+      Counter counter = new Counter();
+      BrickFileWalker.walk(Path.of(path.value()), counter);
+      DirectoryContents contents =
+          new DirectoryContents(
+              counter.files,
+              counter.bytes,
+              counter.lastChange,
+              counter.complete,
+              host.usersOf(path));
+      return ServerResponse.json(JsonCodec.of(DirectoryContents.class).write(contents));
+    } catch (IOException | InvalidValueException e) {
+      return ServerResponse.error(ErrorCode.UNAVAILABLE, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static final class Counter implements BrickFileWalker.Visitor {
+    private final long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+    private long files;
+    private long bytes;
+    private Optional<Instant> lastChange = Optional.empty();
+    private boolean complete = true;
+
+    @Override
+    public boolean visit(Path relative, BasicFileAttributes attributes) {
+      if (!attributes.isDirectory()) {
+        Instant modified = attributes.lastModifiedTime().toInstant();
+        files++;
+        bytes += attributes.size();
+        lastChange = lastChange.filter(modified::isBefore).or(() -> Optional.of(modified));
+      }
+      complete = System.nanoTime() - deadline < 0;
+      return complete;
+    }
+  }
+}
