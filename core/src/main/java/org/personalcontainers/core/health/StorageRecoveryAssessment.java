@@ -11,6 +11,7 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.SurvivingBricks;
+import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 
@@ -72,10 +73,21 @@ public record StorageRecoveryAssessment(
                         bricks.outcome(),
                         bricks.sources(),
                         action(bricks),
-                        warnings(name, bricks, stored, health)));
+                        Stream.concat(
+                                warnings(name, bricks, stored, health).stream(),
+                                firewallWarning(input))
+                            .toList()));
               }
             });
     return all;
+  }
+
+  /** Gluster lets former pool members connect to a brick regardless of auth.allow. */
+  private static Stream<String> firewallWarning(PlanningInput input) {
+    return input.spec().firewall() == FirewallMode.OFF
+        ? Stream.of(
+            "the firewall is off, so a lost node that returns could overwrite files; keep the lost nodes off until you have set firewall: on")
+        : Stream.empty();
   }
 
   private static String action(SurvivingBricks bricks) {

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -14,6 +16,11 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.check.PlanInvariant;
 import org.personalcontainers.core.check.PlanValidator;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.health.StorageRecoveryAssessment;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
@@ -22,6 +29,7 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.plan.SurvivingBricks;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -53,6 +61,7 @@ final class LostMajorityTest {
   private ClusterSpec spec = spec(3, "");
   private Plan lastPlan = new Plan(List.of(), List.of());
   private final Set<Step> steps = new HashSet<>();
+  private final List<PlanningInput> recoveryInputs = new ArrayList<>();
   private Ledger ledger = Ledger.empty(new ClusterId("none"));
 
   @Test
@@ -99,12 +108,43 @@ final class LostMajorityTest {
     run(RunHistory.Tracing.OFF);
 
     assertEquals(List.of(pi(1), pi(3), pi(2)), brickNodes());
+    assertEquals(SurvivingBricks.Outcome.ARBITER_ONLY, assess(List.of()).outcome());
     assertTrue(steps.stream().noneMatch(StorageStep.RemoveBricks.class::isInstance));
     assertEquals(
         Optional.of(
             "the cluster is recovered; volume docker has no copy left and stays unavailable"),
         ledger.operations().all().getFirst().message());
     assertTrue(lastPlan.waiting().toString().contains("only the lost nodes have a copy"));
+  }
+
+  @Test
+  void warnsThatSurvivingCopyMayBeStale() {
+    lose(LOST);
+    run(RunHistory.Tracing.OFF);
+    Finding degraded =
+        new Finding(
+            FindingCode.VOLUME_DEGRADED,
+            Severity.WARNING,
+            EventSubject.Kind.VOLUME.named("docker"),
+            Instant.EPOCH,
+            "The brick on pi2 is offline.",
+            "");
+
+    StorageRecoveryAssessment healed = assess(List.of());
+
+    assertEquals(List.of(pi(2)), healed.sources().stream().map(BrickLocation::node).toList());
+    assertTrue(
+        healed.warnings().getFirst().endsWith("no such problem was reported before the failure"));
+    assertTrue(
+        assess(List.of(degraded))
+            .warnings()
+            .getFirst()
+            .contains("may be stale, because VOLUME_DEGRADED was open"));
+  }
+
+  private StorageRecoveryAssessment assess(List<Finding> stored) {
+    return StorageRecoveryAssessment.of(recoveryInputs.getFirst(), LOST, stored, Map.of())
+        .getFirst();
   }
 
   @Test
@@ -199,6 +239,7 @@ final class LostMajorityTest {
         input -> {
           ledger = input.ledger();
           lastPlan = planner.plan(input);
+          ledger.operations().recovery().ifPresent(_ -> recoveryInputs.add(input));
           steps.addAll(lastPlan.steps());
           return lastPlan;
         },
