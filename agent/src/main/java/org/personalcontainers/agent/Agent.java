@@ -36,6 +36,7 @@ import org.personalcontainers.agent.health.ManagerHealthProbe;
 import org.personalcontainers.agent.health.NetworkDiagnostics;
 import org.personalcontainers.agent.health.NetworkMonitor;
 import org.personalcontainers.agent.host.DirectoryContentsEndpoint;
+import org.personalcontainers.agent.host.DirectorySpaceEndpoint;
 import org.personalcontainers.agent.host.HostFactCollector;
 import org.personalcontainers.agent.host.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.host.LinuxHost;
@@ -93,6 +94,7 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.DirectoryContents;
+import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.StepResult;
@@ -428,6 +430,7 @@ final class Agent implements AutoCloseable {
             Permission.OBSERVE,
             "GET /v1/docker-volumes",
             new DockerVolumeEndpoint(new DockerVolumeReader(paths.dockerSocket())))
+        .route(Permission.OBSERVE, "GET " + DirectorySpace.PATH, new DirectorySpaceEndpoint())
         .route(
             Permission.OBSERVE,
             "GET " + DirectoryContents.PATH,

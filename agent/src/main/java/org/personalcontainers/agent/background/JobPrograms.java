@@ -1,9 +1,14 @@
 package org.personalcontainers.agent.background;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import org.personalcontainers.agent.host.DirectorySpaceEndpoint;
 import org.personalcontainers.agent.host.MountRemover;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.status.DirectorySpace;
 
 /** Selects the program of each background job. */
 final class JobPrograms {
@@ -20,6 +25,12 @@ final class JobPrograms {
       case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
       case BackgroundJob.ChecksumBrick checksum -> BrickJobs.checksum(checksum, context);
       case BackgroundJob.IndexFiles index -> BrickJobs.index(index, context);
+      case BackgroundJob.RestartGlusterd _ -> context.run("systemctl", "try-restart", "glusterd");
+      case BackgroundJob.MeasureSpace(var directory) ->
+          new String(
+              JsonCodec.of(DirectorySpace.class)
+                  .write(DirectorySpaceEndpoint.measure(directory, Duration.ofHours(1))),
+              StandardCharsets.UTF_8);
     };
   }
 }

@@ -368,6 +368,11 @@ final class GlusterPoolStepExecutor {
     }
     List<Brick> remaining = new ArrayList<>(volume.bricks());
     step.bricks().forEach(location -> brickAt(volume, location, pool).ifPresent(remaining::remove));
+    if (step.loss() == StorageStep.RemoveBricks.Loss.NONE
+        && volume.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
+        && !volume.pendingHeals().equals(Fact.known(0))) {
+      return StepResults.retry("files of volume " + step.volume() + " are pending heal");
+    }
     return remaining.stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
         ? StepResults.from(gluster.removeBricks(step.volume(), step.bricks(), step.replicas()))
         : StepResults.stale("a remaining brick of volume " + step.volume() + " is not online");

@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.change;
 
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliCommand;
@@ -53,6 +54,11 @@ public final class SpecChangeFlow {
     if (preview.outcome() == ApplySpecResult.Outcome.UNCHANGED) {
       return reportUnchanged(preview);
     }
+    return confirm(preview).orElseGet(() -> applyAndWatch(request));
+  }
+
+  /** Shows the preview. Returns the exit code if this is a dry run or the user declines. */
+  public Optional<ExitCode> confirm(ApplySpecResult preview) {
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     if (dryRun || format == OutputFormat.TABLE) {
       show(preview);
@@ -61,12 +67,12 @@ public final class SpecChangeFlow {
       PlanTables.tables(preview.plan()).forEach(table -> table.print(console.err()));
     }
     if (dryRun) {
-      return ExitCode.SUCCESS;
+      return Optional.of(ExitCode.SUCCESS);
     }
     String question = "Apply these changes to cluster " + preview.plan().cluster() + "?";
     return switch (ConfirmationPrompt.confirm(question, args, console)) {
-      case NO -> ExitCode.FAILURE;
-      case YES -> applyAndWatch(request);
+      case NO -> Optional.of(ExitCode.FAILURE);
+      case YES -> Optional.empty();
     };
   }
 

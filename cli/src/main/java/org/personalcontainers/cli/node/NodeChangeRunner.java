@@ -25,9 +25,12 @@ final class NodeChangeRunner {
 
   /** Returns a call for the node that the first argument names. */
   static <Q, R> ApiCall<Q, R> call(ApiEndpoint<Q, R> endpoint, ParseResult args) {
-    String name = args.matchedPositionalValue(0, "");
+    return endpoint.with(ApiParameters.NODE, name(args.matchedPositionalValue(0, "")));
+  }
+
+  static NodeName name(String name) {
     try {
-      return endpoint.with(ApiParameters.NODE, new NodeName(name));
+      return new NodeName(name);
     } catch (IllegalArgumentException invalid) {
       throw CliException.invalidInput(invalid.getMessage() + "\nTo list nodes, run: pcctl node ls");
     }

@@ -28,6 +28,7 @@ final class NodeRemoveCommand implements CliCommand {
             "pcctl node rm NODE [OPTIONS]",
             List.of(
                 "Fails if the node holds a needed replica of a volume or is needed for quorum.",
+                "To move its replicas to another node first, use \"pcctl node replace NODE --with NODE\".",
                 "Its tasks are stopped and its key is revoked, even if the machine is offline or"
                     + " was stolen.",
                 "The node name can be reused by another machine, or by the same machine after a"

@@ -319,6 +319,14 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .parameters(NODE, FINGERPRINT)
           .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, NodeReplacementResult> REPLACE_NODE_WITH =
+      declare(
+              "POST",
+              "/v1/nodes/{node}/replace-with/{successor}",
+              "Start an operation that moves a node's bricks and labels to another member and then removes the node; 409 without a good copy or enough space")
+          .role(ADMIN)
+          .parameters(NODE, ApiParameters.SUCCESSOR, DRY_RUN)
+          .returns(NodeReplacementResult.class);
   public static final ApiEndpoint<NodeLabelChange, ApplySpecResult> LABEL_NODE =
       declare("POST", "/v1/nodes/{node}/label", "Set and remove node labels")
           .role(ADMIN)

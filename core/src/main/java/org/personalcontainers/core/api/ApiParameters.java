@@ -20,6 +20,12 @@ public final class ApiParameters {
   public static final ApiParameter<VolumeName> VOLUME =
       new ApiParameter<>(
           "volume", VolumeName.class, "Volume name", "to list volumes, run: pcctl volume ls");
+  public static final ApiParameter<NodeName> SUCCESSOR =
+      new ApiParameter<>(
+          "successor",
+          NodeName.class,
+          "The node that takes over",
+          "to list nodes, run: pcctl node ls");
   public static final ApiParameter<StackName> STACK =
       new ApiParameter<>(
           "stack", StackName.class, "Stack name", "to list stacks, run: pcctl stack ls");

@@ -171,6 +171,9 @@ final class LedgerEntryRules {
     }
     boolean known = false;
     for (NodeName member : context.ledger().peers().keySet()) {
+      if (context.isRemoved(member)) {
+        continue;
+      }
       Optional<NodeStatus> status = context.status(member);
       if (status.isPresent()
           && status.get().pool() instanceof Fact.Known<GlusterPool>(GlusterPool pool)) {

@@ -75,4 +75,20 @@ public sealed interface BackgroundJob {
       return "index the files in " + brick;
     }
   }
+
+  /** Restarts glusterd, which closes the connections of mounts to it. Bricks keep running. */
+  record RestartGlusterd() implements BackgroundJob {
+    @Override
+    public String description() {
+      return "restart glusterd";
+    }
+  }
+
+  /** Measures a directory. The result is a {@code DirectorySpace} as JSON. */
+  record MeasureSpace(HostPath directory) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "measure " + directory;
+    }
+  }
 }

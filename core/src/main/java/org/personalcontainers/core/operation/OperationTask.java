@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.HostPath;
@@ -165,6 +166,62 @@ public sealed interface OperationTask {
     @Override
     public boolean cancelable(Ledger ledger) {
       return ledger.volumes().get(name) instanceof VolumeRecord.Local;
+    }
+  }
+
+  /**
+   * Adds, moves and removes bricks until the volume matches the spec.
+   *
+   * @param before the bricks at the start, to report the directories that are no longer used
+   */
+  record ChangeBricks(VolumeName name, List<BrickLocation> before) implements OperationTask {
+    public ChangeBricks {
+      before = List.copyOf(before);
+    }
+
+    @Override
+    public String description() {
+      return "change the bricks of volume " + name;
+    }
+
+    @Override
+    public Optional<VolumeName> volume() {
+      return Optional.of(name);
+    }
+
+    @Override
+    public boolean cancelable() {
+      return true;
+    }
+  }
+
+  /**
+   * Moves the bricks of a node to another node, and then removes the node from the cluster.
+   *
+   * @param bricks the old node's bricks at the start
+   */
+  record ReplaceNode(NodeName oldNode, NodeName newNode, List<BrickLocation> bricks)
+      implements OperationTask {
+    /** The phase in which the leader removes the old node from the spec. */
+    public static final String REMOVAL_PHASE = "removing the old node";
+
+    public ReplaceNode {
+      bricks = List.copyOf(bricks);
+    }
+
+    @Override
+    public String description() {
+      return "replace node " + oldNode + " with " + newNode;
+    }
+
+    @Override
+    public Optional<VolumeName> volume() {
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean cancelable() {
+      return true;
     }
   }
 }

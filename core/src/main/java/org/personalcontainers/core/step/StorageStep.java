@@ -372,6 +372,7 @@ public sealed interface StorageStep extends NodeStep {
     @Override
     public String action() {
       return (loss == ReplaceBrick.Loss.REPLICA ? "replace brick " : "replace blank brick ")
+          + (oldBrick.node().equals(newBrick.node()) ? "" : oldBrick.node() + ":")
           + oldBrick.path()
           + " of volume "
           + volume

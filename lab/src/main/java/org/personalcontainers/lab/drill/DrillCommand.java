@@ -67,6 +67,8 @@ public final class DrillCommand implements Callable<Integer> {
           new DeleteVolumeDrill(),
           new HealthyLoadDrill(),
           new KilledBootstrapDrill(),
+          new MoveBrickDrill(),
+          new ReplaceNodeDrill(),
           new HostileNetworkDrill(),
           new LostRaftLogsDrill(),
           new SingleManagerDrill());

@@ -123,17 +123,16 @@ final class StorageFaults {
     public void repair(DrillContext context, Optional<Finding> finding) {
       String brick = bricks(context).getLast();
       RealNode node = node(context, brick);
-      String move = "mv %1$s %1$s.old".formatted(path(brick));
-      node.shell(move);
+
       context.await(TIMEOUT, "an approval for the replacement", () -> approve(node));
       context.await(
           TIMEOUT,
           "the new brick to be refilled",
           () -> node.run("grep", "kept", path(bricks(context).getLast()) + FILE).exitCode() == 0);
-      node.shell("rm -r " + path(brick) + ".old /opt/docker/health-drill");
+      node.shell("rm -r " + path(brick) + " /opt/docker/health-drill");
       context.check(
-          finding.stream().allMatch(found -> found.remedy().contains(move)),
-          "the remedy does not contain: " + move);
+          finding.stream().allMatch(found -> found.remedy().contains("pcctl cluster approvals")),
+          "the remedy does not mention the approval");
     }
 
     private static boolean approve(RealNode node) {

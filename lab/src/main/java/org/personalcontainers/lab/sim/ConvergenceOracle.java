@@ -177,6 +177,20 @@ final class ConvergenceOracle {
         subject,
         bricks.stream().allMatch(brick -> brick.state() == Brick.State.ONLINE),
         prefix + "has bricks that are not online");
+    expect(
+        subject,
+        bricks.stream().allMatch(brick -> brick.path().isWithin(volume.brickRoot())),
+        prefix + "has bricks outside " + volume.brickRoot());
+    for (NodeName node : volume.nodes()) {
+      Optional.ofNullable(machines.get(node))
+          .flatMap(status -> status.pool().ifKnown())
+          .ifPresent(
+              pool ->
+                  expect(
+                      subject,
+                      bricks.stream().anyMatch(brick -> brick.host().equals(pool.self())),
+                      prefix + "has no brick on " + node));
+    }
     expect(subject, !observed.hasSelfHealOffline(), prefix + "has a stopped self-heal daemon");
     expect(
         subject,

@@ -12,6 +12,7 @@ import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
@@ -97,6 +98,16 @@ sealed interface SpecEdit {
                   .arbiter(Optional.empty())
                   .nodes(List.of())
                   .build());
+      return spec.toBuilder()
+          .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
+          .build();
+    }
+  }
+
+  record VolumeChanged(VolumeSpec volume) implements SpecEdit {
+    @Override
+    public ClusterSpec applyTo(ClusterSpec spec) {
+      var volumes = SortedCopies.with(spec.storage().volumes(), volume.name(), volume);
       return spec.toBuilder()
           .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
           .build();

@@ -22,6 +22,7 @@ import org.personalcontainers.manager.alerts.AlertService;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.cluster.DirectorySpaceSource;
 import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.doctor.ClusterDoctor;
 import org.personalcontainers.manager.events.EventLog;
@@ -84,7 +85,11 @@ public final class ManagerApi implements RequestHandler {
         new UserRepository(cluster::documents, cluster::write, dependencies.clock());
     this.context =
         new ApiContext(
-            cluster, dependencies.clock(), dependencies.eventLog(), dependencies.volumes());
+            cluster,
+            dependencies.clock(),
+            dependencies.eventLog(),
+            dependencies.volumes(),
+            DirectorySpaceSource.of(dependencies.agents()));
     this.authenticator = new UserAuthenticator(users);
     this.router = new ApiRouter(routes(dependencies, context, users), authenticator::refresh);
   }

@@ -31,6 +31,7 @@ import org.personalcontainers.manager.history.NodeYamlEditor;
 import org.personalcontainers.manager.join.AdmissionRevocation;
 import org.personalcontainers.manager.node.DrainCheck;
 import org.personalcontainers.manager.node.NodeRemovalCheck;
+import org.personalcontainers.manager.node.NodeReplacementService;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
@@ -47,6 +48,14 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
         ApiRoute.of(ApiEndpoints.GET_NODE, this::node),
         ApiRoute.of(ApiEndpoints.ADMIT_NODE, this::admit),
         ApiRoute.of(ApiEndpoints.REPLACE_NODE, this::replace),
+        ApiRoute.of(
+            ApiEndpoints.REPLACE_NODE_WITH,
+            request ->
+                new NodeReplacementService(context, self)
+                    .start(
+                        request,
+                        request.path(ApiParameters.NODE),
+                        request.path(ApiParameters.SUCCESSOR))),
         ApiRoute.of(ApiEndpoints.LABEL_NODE, this::label),
         ApiRoute.of(ApiEndpoints.DRAIN_NODE, this::drain),
         ApiRoute.of(ApiEndpoints.ACTIVATE_NODE, this::activate),

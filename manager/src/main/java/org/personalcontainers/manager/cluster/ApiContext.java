@@ -30,7 +30,17 @@ import org.personalcontainers.manager.store.StoreResult;
  * Shared by all API operations: reads the cluster state and the observations, and commits changes.
  */
 public record ApiContext(
-    ClusterAccess cluster, InstantSource clock, EventLog eventLog, DockerVolumeSource volumes) {
+    ClusterAccess cluster,
+    InstantSource clock,
+    EventLog eventLog,
+    DockerVolumeSource volumes,
+    DirectorySpaceSource space) {
+  /** Creates a context for work that does not move bricks. */
+  public ApiContext(
+      ClusterAccess cluster, InstantSource clock, EventLog eventLog, DockerVolumeSource volumes) {
+    this(cluster, clock, eventLog, volumes, DirectorySpaceSource.NONE);
+  }
+
   /** Creates a context for work that does not place new volumes. */
   public ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog) {
     this(cluster, clock, eventLog, (_, _) -> new DockerVolumes(List.of()));

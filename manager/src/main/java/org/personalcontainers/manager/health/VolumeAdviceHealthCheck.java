@@ -23,6 +23,15 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
             "A volume cannot be converted yet. To add a replicated one, set storage.driver to"
                 + " gluster and add a volume with: pcctl cluster edit");
       }
+      if (nodes < NODES_FOR_REPLICATION && !volume.isLocal() && volume.bricks().size() == 1) {
+        findings.add(
+            FindingCode.VOLUME_NOT_REPLICATED,
+            Severity.INFO,
+            volume.subject(),
+            "Volume \"%s\" has no redundancy. Its only copy is on %s."
+                .formatted(volume.name(), volume.bricks().getFirst().node()),
+            "Add nodes until there are three. With replicas: 3, the volume is then replicated automatically.");
+      }
       List<String> databases =
           volume
               .brickHealth()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.health.StorageHealth;
@@ -74,7 +75,7 @@ final class VolumeDataHealthCheck implements HealthCheck {
     if (!canCompare(volume)) {
       boolean checked = volume.bricks().size() == 1 && volume.health(brick).isPresent();
       return Optional.of("this was detected earlier, and cannot be checked at the moment")
-          .filter(_ -> !checked && wasReported(volume, brick));
+          .filter(_ -> !checked && isReportedEmptied(volume.input().open(), brick));
     }
     List<String> missing = missingEntries(volume, brick);
     return missing.isEmpty()
@@ -85,9 +86,9 @@ final class VolumeDataHealthCheck implements HealthCheck {
   }
 
   /** A replacement has another path, so it does not inherit the finding. */
-  private static boolean wasReported(VolumeState volume, BrickLocation brick) {
+  static boolean isReportedEmptied(List<Finding> findings, BrickLocation brick) {
     String name = "Brick %s:%s of ".formatted(brick.node(), brick.path());
-    return volume.input().open().stream()
+    return findings.stream()
         .anyMatch(
             open -> open.code() == FindingCode.BRICK_EMPTIED && open.message().contains(name));
   }
@@ -121,9 +122,6 @@ final class VolumeDataHealthCheck implements HealthCheck {
       return "Too few bricks are intact to replace one. Copy the remaining files out of the brick"
           + " directories, and restore them or a backup to a new volume.";
     }
-    BrickLocation brick = emptied.getFirst();
-    return ("To refill it from the other bricks, run as root on %s: mv %s %s.old\n"
-            + "Then approve its replacement, which appears in: pcctl cluster approvals")
-        .formatted(brick.node(), brick.path(), brick.path());
+    return "To rebuild it from the other bricks, approve its replacement, which appears in: pcctl cluster approvals";
   }
 }

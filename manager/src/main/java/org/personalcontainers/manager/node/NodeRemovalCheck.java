@@ -51,6 +51,11 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
    * @param self this manager's node
    */
   public void check(NodeName self) {
+    checkManager(self);
+    checkVolumes();
+  }
+
+  void checkManager(NodeName self) {
     if (context.state().spec().nodes().keySet().equals(Set.of(node))) {
       throw ApiException.conflict(
           "cannot remove node " + node + ": it is the only node",
@@ -68,14 +73,14 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
               + node
               + ", run: systemctl restart personal-containers-manager");
     }
+  }
+
+  private void checkVolumes() {
     Optional<VolumeName> volume = volumeNeedingNode();
     if (volume.isPresent()) {
       throw ApiException.conflict(
           "volume \"" + volume.get() + "\" needs more nodes than would remain",
-          "add another node before removing "
-              + node
-              + ", or replace the machine: pcctl node replace "
-              + node);
+          "add another node, and then run: pcctl node replace " + node + " --with NODE");
     }
     volumeWithBrick().ifPresent(this::checkBrickOffline);
   }
@@ -119,10 +124,8 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
               + ": it is running and has a brick of volume \""
               + volume
               + "\"",
-          "moving a brick to another node is not supported yet; to remove the node and lose this"
-              + " replica, shut down "
-              + node
-              + " first");
+          "to move its bricks to another node and remove it, run: pcctl node replace %s --with NODE"
+              .formatted(node));
     }
   }
 

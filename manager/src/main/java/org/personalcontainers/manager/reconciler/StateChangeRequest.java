@@ -1,6 +1,8 @@
 package org.personalcontainers.manager.reconciler;
 
 import java.util.List;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.LedgerWriter;
 import org.personalcontainers.manager.store.DocumentWrite;
 
 /**
@@ -56,5 +58,15 @@ public interface StateChangeRequest {
 
     /** The change is not valid for the current state. */
     record Rejected(String reason) implements Proposal {}
+  }
+
+  /** Returns a change that writes a ledger entry, for facts that the planner does not observe. */
+  static StateChangeRequest writing(LedgerEntry entry) {
+    return state ->
+        switch (LedgerWriter.write(state.ledger(), entry)) {
+          case LedgerWriter.Outcome.Written(var ledger) ->
+              new Proposal.Accepted(state.with(ledger));
+          case LedgerWriter.Outcome.Rejected(String reason) -> new Proposal.Rejected(reason);
+        };
   }
 }

@@ -22,12 +22,14 @@ import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.encryption.EncryptionKeyId;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.events.EventWriter;
+import org.personalcontainers.manager.health.EmptiedBrickRecorder;
 import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.health.NodeHealthSource;
 import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.membership.HttpManagerClient;
 import org.personalcontainers.manager.membership.RaftMembershipController;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
+import org.personalcontainers.manager.node.NodeReplacementService;
 import org.personalcontainers.manager.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.planner.Planner;
@@ -156,6 +158,11 @@ final class ClusterRuntime implements AutoCloseable {
             node -> new NodeHealthSource.AgentHealthSource(connector.connect(node)),
             reconciler::wake);
     monitor.addListener(alerts);
+    NodeReplacementService replacements = new NodeReplacementService(context, identity.node());
+    monitor.addListener(
+        new LeaderTaskListener(_ -> replacements.removeReplacedNode(), observers.log()));
+    monitor.addListener(
+        new LeaderTaskListener(new EmptiedBrickRecorder(context)::record, observers.log()));
     alerts.start();
     monitor.start(observers.log());
     return monitor;

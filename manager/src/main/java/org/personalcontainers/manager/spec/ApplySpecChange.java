@@ -7,6 +7,8 @@ import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.StorageDriverChangeCheck;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -37,6 +39,7 @@ record ApplySpecChange(
     String yaml,
     String reason,
     Optional<NodeName> removed,
+    Optional<OperationTask> operation,
     Attribution attribution)
     implements StateChangeRequest {
   @Override
@@ -116,10 +119,21 @@ record ApplySpecChange(
   }
 
   private Proposal.Accepted nextState(ClusterState state) {
-    ClusterState updated = state.withSpec(spec);
+    ClusterState revised = state.withSpec(spec);
+    ClusterState updated = operation.map(task -> start(revised, task)).orElse(revised);
     return stackDeployer()
         .deployChanged(
             Optional.of(state.spec()), removed.map(updated::withoutNode).orElse(updated));
+  }
+
+  private ClusterState start(ClusterState state, OperationTask task) {
+    Ledger ledger = state.ledger();
+    return state.with(
+        ledger.with(
+            ledger
+                .operations()
+                .withStarted(task, attribution.by(), ledger.revision())
+                .stamped(attribution.at())));
   }
 
   private SpecStackDeployer stackDeployer() {

@@ -6,6 +6,7 @@ import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.tree.FileProblem;
@@ -48,11 +49,14 @@ public record SpecUpdater(ApiContext context) {
       throw change.outdated(state);
     }
     String before = context.history().yaml(state);
-    if (update.yaml().equals(before) && update.removed().isEmpty()) {
+    if (update.yaml().equals(before)
+        && update.removed().isEmpty()
+        && update.operation().isEmpty()) {
       return new ApplySpecResult(
           ApplySpecResult.Outcome.UNCHANGED, update.revision(), "", context.plan(state));
     }
     ClusterState next = change.validatedNextState(state).state();
+    new BrickChangeCheck(context).check(state, next);
     PlanResponse plan = context.plan(next);
     String diff = LineDiff.of(before, update.yaml());
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
@@ -88,8 +92,18 @@ public record SpecUpdater(ApiContext context) {
    *
    * @param revision the revision that the client based it on
    * @param removed the node that this update removes from the cluster
+   * @param operation started in the same commit
    */
-  public record SpecUpdate(long revision, String yaml, String reason, Optional<NodeName> removed) {
+  public record SpecUpdate(
+      long revision,
+      String yaml,
+      String reason,
+      Optional<NodeName> removed,
+      Optional<OperationTask> operation) {
+    public SpecUpdate(long revision, String yaml, String reason, Optional<NodeName> removed) {
+      this(revision, yaml, reason, removed, Optional.empty());
+    }
+
     public SpecUpdate(long revision, String yaml, String reason) {
       this(revision, yaml, reason, Optional.empty());
     }
@@ -102,6 +116,7 @@ public record SpecUpdater(ApiContext context) {
           yaml,
           reason,
           removed,
+          operation,
           context.attribution(apiRequest));
     }
   }

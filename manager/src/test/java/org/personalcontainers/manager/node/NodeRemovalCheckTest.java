@@ -115,7 +115,7 @@ class NodeRemovalCheckTest {
         ApiError.of(
             ErrorCode.CONFLICT,
             "volume \"docker\" needs more nodes than would remain",
-            "add another node before removing pi3, or replace the machine: pcctl node replace pi3"),
+            "add another node, and then run: pcctl node replace pi3 --with NODE"),
         read(ApiError.class, rejected));
   }
 

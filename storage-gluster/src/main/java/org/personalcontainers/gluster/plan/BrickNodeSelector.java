@@ -8,10 +8,7 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 
-/**
- * Selects the nodes that host a volume's bricks, with the arbiter last. The selection never changes
- * once it is recorded.
- */
+/** Selects the nodes that host a volume's bricks, with the arbiter last. */
 final class BrickNodeSelector {
   private BrickNodeSelector() {}
 
@@ -19,7 +16,10 @@ final class BrickNodeSelector {
     return switch (input.ledger().volumes().get(volume.name())) {
       case null -> choose(input, volume);
       case VolumeRecord.Pending pending -> nodes(pending.bricks());
-      case VolumeRecord.Created created -> nodes(created.bricks());
+      case VolumeRecord.Created created -> {
+        BrickLayout layout = BrickLayout.of(input, volume, created);
+        yield layout.hasEnoughNodes() ? layout.nodes() : nodes(created.bricks());
+      }
       case VolumeRecord.Local local -> List.of();
     };
   }

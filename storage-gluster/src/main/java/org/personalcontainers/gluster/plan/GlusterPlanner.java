@@ -37,6 +37,7 @@ public final class GlusterPlanner implements ResourcePlanner {
       }
       new MountPlanner(input, builder).plan(context);
     }
+    new BrickOperationPlanner(input, pool, builder).plan(contexts);
     contexts.forEach(context -> heal(context, builder));
   }
 

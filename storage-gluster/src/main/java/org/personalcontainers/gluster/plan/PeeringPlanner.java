@@ -21,7 +21,7 @@ import org.personalcontainers.core.step.WriteLedger;
  * Joins the nodes that host bricks into one trusted storage pool. An instance is used for one pass.
  */
 final class PeeringPlanner {
-  private static final String SUBJECT = "gluster pool";
+  static final String SUBJECT = "gluster pool";
 
   private final PlanningInput input;
   private final PoolView pool;
@@ -56,7 +56,9 @@ final class PeeringPlanner {
       return;
     }
     if (input.isRemoved(node)) {
-      builder.addWaiting(SUBJECT, node, removed(node));
+      if (BrickLayout.successor(input, node).equals(node)) {
+        builder.addWaiting(SUBJECT, node, removed(node));
+      }
       return;
     }
     if (status.isEmpty()) {
@@ -76,7 +78,8 @@ final class PeeringPlanner {
   private static Reason removed(NodeName node) {
     return new Reason.NeedsOperator(
         node + " was removed, but a volume still has a brick on it",
-        "join another machine with the host name " + node + " to replace the brick");
+        "join another machine with the host name %s, or run: pcctl node replace %s --with NODE"
+            .formatted(node, node));
   }
 
   private void planMember(NodeName node, GlusterPool observed) {
@@ -96,6 +99,8 @@ final class PeeringPlanner {
     if (actualId.isPresent()) {
       builder.add(
           SUBJECT, new WriteLedger(new LedgerEntry.PeerReplaced(node, recordedId, actualId.get())));
+    } else if (!recordedId.equals(observed.self()) && pool.isForgotten(node)) {
+      builder.add(SUBJECT, new WriteLedger(new LedgerEntry.PeerDetached(node, recordedId)));
     } else if (!recordedId.equals(observed.self())) {
       restore(node, observed, recordedId);
     } else if (pool.stuckHandshake(observed).isPresent()) {

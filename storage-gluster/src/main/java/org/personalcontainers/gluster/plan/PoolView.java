@@ -54,7 +54,46 @@ final class PoolView {
       members.addAll(BrickNodeSelector.of(input, volume));
     }
     input.ledger().volumes().values().forEach(volumeRecord -> addBrickNodes(volumeRecord, members));
+    members.addAll(
+        input.ledger().peers().keySet().stream()
+            .filter(node -> !hasLeft(input, node) && isListed(input, members, node))
+            .toList());
     return members;
+  }
+
+  /** Returns true if the node has no brick, and was removed or is being replaced. */
+  boolean hasLeft(NodeName node) {
+    return hasLeft(input, node) && !members.contains(node);
+  }
+
+  private static boolean hasLeft(PlanningInput input, NodeName node) {
+    return !input.ledger().hasBrickOn(node)
+        && (input.isRemoved(node) || !BrickLayout.successor(input, node).equals(node));
+  }
+
+  /** Returns true if a member has the node's recorded UUID in its peer list. */
+  boolean isListed(NodeName node) {
+    return isListed(input, members, node);
+  }
+
+  private static boolean isListed(PlanningInput input, Set<NodeName> reporters, NodeName node) {
+    PeerId id = input.ledger().peers().get(node);
+    return id != null
+        && reporters.stream()
+            .flatMap(
+                member -> input.status(member).flatMap(status -> status.pool().ifKnown()).stream())
+            .anyMatch(pool -> pool.peers().containsKey(id));
+  }
+
+  /**
+   * Returns true if nothing refers to the node's recorded UUID, so it can join with another one.
+   */
+  boolean isForgotten(NodeName node) {
+    return !input.ledger().hasBrickOn(node)
+        && views.keySet().containsAll(members)
+        && !isListed(node)
+        && input.ledger().volumes().values().stream()
+            .anyMatch(VolumeRecord.Created.class::isInstance);
   }
 
   private static void addBrickNodes(VolumeRecord volumeRecord, SortedSet<NodeName> members) {
@@ -62,7 +101,8 @@ final class PoolView {
       case VolumeRecord.Pending pending ->
           pending.bricks().forEach(brick -> members.add(brick.node()));
       case VolumeRecord.Created created ->
-          created.bricks().forEach(brick -> members.add(brick.node()));
+          Stream.concat(created.bricks().stream(), created.brickChanges().adding().stream())
+              .forEach(brick -> members.add(brick.node()));
       case VolumeRecord.Local local -> {}
     }
   }
@@ -176,8 +216,8 @@ final class PoolView {
   }
 
   Optional<String> recentlyLostMember() {
-    return members.stream()
-        .filter(member -> input.ledger().peers().containsKey(member))
+    return input.ledger().peers().keySet().stream()
+        .filter(node -> members.contains(node) || isListed(node))
         .filter(this::justBecameUnreachable)
         .findFirst()
         .map(node -> "Gluster to detect that " + node + " has become unreachable");

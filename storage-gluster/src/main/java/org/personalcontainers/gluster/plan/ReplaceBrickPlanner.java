@@ -2,7 +2,6 @@ package org.personalcontainers.gluster.plan;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
@@ -22,42 +21,74 @@ import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /**
- * Replaces a lost brick with an empty one on the same node, after the operator approves it. An
- * instance is used for one pass.
+ * Replaces a lost brick with an empty one on the node that the spec wants, after the operator
+ * approves it. An instance is used for one pass.
  */
 final class ReplaceBrickPlanner {
   private final VolumeContext context;
   private final VolumeRecord.Created created;
   private final PlanBuilder builder;
 
-  ReplaceBrickPlanner(VolumeContext context, VolumeRecord.Created created, PlanBuilder builder) {
-    this.context = context;
-    this.created = created;
+  private final BrickSet bricks;
+
+  ReplaceBrickPlanner(BrickSet bricks, PlanBuilder builder) {
+    this.context = bricks.context();
+    this.created = bricks.created();
     this.builder = builder;
+    this.bricks = bricks;
   }
 
   /**
    * Requests approval before any change. Once approved, the new brick's location is recorded in the
    * ledger.
    */
-  void proposeIfNeeded(BrickLocation lost, GlusterVolume actual) {
-    if (created.replacement().filter(this::isStillNeeded).isEmpty()) {
-      propose(lost, actual);
+  void proposeIfNeeded(BrickLocation brick) {
+    if (isLost(brick) && created.replacement().filter(this::isStillNeeded).isEmpty()) {
+      propose(brick, bricks.actual());
     }
   }
 
-  /** The replacement is canceled if the old brick comes back. */
+  /** A brick that cannot be inspected counts as lost only if the spec wants it elsewhere. */
+  private boolean isLost(BrickLocation brick) {
+    return switch (context.directoryAt(brick)) {
+      case DirectoryState.InUse _ -> isEmptied(brick);
+      case DirectoryState.Unknown _ ->
+          context.input().status(brick.node()).isEmpty()
+              && !bricks.isOnline(bricks.actual(), brick)
+              && !bricks.successor(brick).equals(Optional.of(brick.node()));
+      case DirectoryState.DiskMissing _ -> !bricks.isWanted(brick);
+      case DirectoryState.Absent _, DirectoryState.Ready _, DirectoryState.Foreign _ -> true;
+    };
+  }
+
+  /** A second emptied brick would be used as a source for the new one. */
+  private boolean isEmptied(BrickLocation brick) {
+    return bricks.changes().emptied().equals(List.of(brick)) && created.bricks().size() > 1;
+  }
+
+  boolean isBeingReplaced(BrickLocation brick) {
+    return created
+        .replacement()
+        .filter(this::isStillNeeded)
+        .filter(replacement -> replacement.oldBrick().equals(brick))
+        .isPresent();
+  }
+
+  /** The replacement is canceled if the old brick comes back, or the spec wants another node. */
   private boolean isStillNeeded(VolumeRecord.BrickReplacement replacement) {
-    return !(context.directoryAt(replacement.oldBrick()) instanceof DirectoryState.InUse);
+    BrickLocation old = replacement.oldBrick();
+    return isDone(replacement, bricks.actual())
+        || ((!(context.directoryAt(old) instanceof DirectoryState.InUse) || isEmptied(old))
+            && bricks.successor(old).equals(Optional.of(replacement.newBrick().node())));
   }
 
   private void propose(BrickLocation lost, GlusterVolume actual) {
-    BrickLocation newBrick = nextLocation(lost);
-    if (context.directoryAt(newBrick) instanceof DirectoryState.DiskMissing(HostPath disk)) {
-      awaitDisk(newBrick, disk);
-    } else {
-      propose(lost, newBrick, actual);
-    }
+    BrickLocation newBrick = nextLocation(bricks.successor(lost).orElse(lost.node()));
+    context
+        .creationBlocker(newBrick)
+        .ifPresentOrElse(
+            reason -> builder.addWaiting(context.subject(), newBrick.node(), reason),
+            () -> propose(lost, newBrick, actual));
   }
 
   private void awaitDisk(BrickLocation newBrick, HostPath disk) {
@@ -112,7 +143,9 @@ final class ReplaceBrickPlanner {
     Optional<Step> running = context.runningStep(this::isReplacement);
     if (running.isPresent()) {
       builder.addWaiting(context.subject(), new Reason.Busy(running.get()));
-    } else if (context.pool().isFullyConnected() && context.pool().allReportedVolumes()) {
+    } else if (replacement.oldBrick().node().equals(replacement.newBrick().node())
+        ? context.pool().isFullyConnected() && context.pool().allReportedVolumes()
+        : bricks.confirmsNoChangeBy(replacement.newBrick().node())) {
       propose(replacement.oldBrick(), actual);
     } else {
       builder.addWaiting(
@@ -142,13 +175,14 @@ final class ReplaceBrickPlanner {
         context
             .pool()
             .commandBlocker()
-            .or(() -> context.pool().missingQuorum(replacement.oldBrick().node()))
+            .or(() -> context.pool().missingQuorum(replacement.newBrick().node()))
             .or(
                 () ->
                     new PeerHandshakeCheck(context.input(), context.pool())
                         .unfinished(replacement.newBrick().node()))
             .<Reason>map(Reason.Prerequisite::new)
             .or(() -> checkExecutorView(replacement))
+            .or(() -> checkSource(replacement.oldBrick()))
             .or(() -> checkSafety(replacement));
     blocker.ifPresentOrElse(
         reason -> reportBlocked(replacement.oldBrick(), reason),
@@ -176,7 +210,7 @@ final class ReplaceBrickPlanner {
    * The node that runs the command must know the volume too; it may have just rejoined the pool.
    */
   private Optional<Reason> checkExecutorView(VolumeRecord.BrickReplacement replacement) {
-    NodeName executor = replacement.oldBrick().node();
+    NodeName executor = replacement.newBrick().node();
     return volumeOn(executor).isPresent()
         ? Optional.empty()
         : Optional.of(new Reason.Unknown(executor + " has not reported the volume's status"));
@@ -195,6 +229,14 @@ final class ReplaceBrickPlanner {
                     .flatMap(volume -> checkSafety(replacement, member, volume))
                     .stream())
         .findFirst();
+  }
+
+  private Optional<Reason> checkSource(BrickLocation old) {
+    return created.bricks().size() == 1
+            || bricks.replicas().stream()
+                .anyMatch(b -> !b.equals(old) && bricks.changes().isTrusted(b))
+        ? Optional.empty()
+        : Optional.of(new Reason.Unsafe(List.of("no other brick has a verified copy")));
   }
 
   private Optional<GlusterVolume> volumeOn(NodeName member) {
@@ -217,7 +259,7 @@ final class ReplaceBrickPlanner {
     if (others.isEmpty()) {
       return Optional.of(new Reason.Unsafe(List.of("this is the volume's only brick")));
     }
-    if (healed ? up > actual.bricks().size() / 2 : up == others.size()) {
+    if (healed ? up > actual.bricks().size() / 2 : up == others.size() && up > 1) {
       return Optional.empty();
     }
     String reason =
@@ -226,21 +268,15 @@ final class ReplaceBrickPlanner {
   }
 
   /**
-   * The brick's own node runs the command, so that the approval ID does not depend on the
+   * The new brick's node runs the command, so that the approval ID does not depend on the
    * coordinator.
    */
   private StorageStep.ReplaceBrick step(
       BrickLocation old, BrickLocation newBrick, GlusterVolume actual) {
-    Loss loss = isBlank(old) ? Loss.NONE : Loss.REPLICA;
+    Loss loss =
+        context.isBlank(old) && old.node().equals(newBrick.node()) ? Loss.NONE : Loss.REPLICA;
     return new StorageStep.ReplaceBrick(
-        old.node(), actual.name(), actual.id(), old, newBrick, loss);
-  }
-
-  /**
-   * The brick is empty because its volume-id xattr had not reached the disk when the power failed.
-   */
-  private boolean isBlank(BrickLocation old) {
-    return context.directoryAt(old) instanceof DirectoryState.Ready(boolean complete) && complete;
+        newBrick.node(), actual.name(), actual.id(), old, newBrick, loss);
   }
 
   private boolean isApproved(StorageStep step) {
@@ -252,14 +288,7 @@ final class ReplaceBrickPlanner {
   }
 
   /** A reused disk can contain bricks that are not in the ledger. */
-  private BrickLocation nextLocation(BrickLocation lost) {
-    int used =
-        Stream.concat(
-                created.bricks().stream(),
-                created.replacement().map(VolumeRecord.BrickReplacement::newBrick).stream())
-            .mapToInt(BrickLocation::number)
-            .max()
-            .orElse(0);
-    return context.location(lost.node(), context.nextBrickNumber(List.of(lost.node()), used));
+  private BrickLocation nextLocation(NodeName node) {
+    return context.location(node, context.nextBrickNumber(List.of(node), created.highestNumber()));
   }
 }

@@ -125,15 +125,35 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
             + " /etc/fstab line or mount unit");
   }
 
-  /** Returns the reason for a changed brick root. Existing bricks are not moved. */
+  /** Returns why the node cannot create a brick there now. */
+  Optional<Reason> creationBlocker(BrickLocation location) {
+    return switch (directoryAt(location)) {
+      case DirectoryState.Unknown(String reason) -> Optional.of(new Reason.Unknown(reason));
+      case DirectoryState.DiskMissing(HostPath disk) ->
+          Optional.of(diskNotMounted(location.node(), disk));
+      case DirectoryState.Absent _,
+          DirectoryState.Ready _,
+          DirectoryState.InUse _,
+          DirectoryState.Foreign _ ->
+          Optional.empty();
+    };
+  }
+
+  /**
+   * The brick is empty because its volume-id xattr had not reached the disk when the power failed.
+   */
+  boolean isBlank(BrickLocation location) {
+    return directoryAt(location) instanceof DirectoryState.Ready(boolean complete) && complete;
+  }
+
+  /** Returns the reason for a changed brick root of a local volume. */
   Reason rootMismatch(BrickLocation location) {
     return new Reason.NeedsOperator(
         "the volume's data is in "
             + location.path()
             + ", but cluster.yml specifies "
             + spec.brickRoot(),
-        "moving it to another directory is not supported yet; change the volume's bricks setting in"
-            + " cluster.yml back to its previous value");
+        "only replicated volumes can be moved; change the volume's bricks setting in cluster.yml back to its previous value");
   }
 
   private DirectoryState classify(@Nullable BrickRootContent root, BrickLocation location) {

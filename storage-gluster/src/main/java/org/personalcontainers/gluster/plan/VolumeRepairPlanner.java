@@ -3,11 +3,8 @@ package org.personalcontainers.gluster.plan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -72,17 +69,13 @@ final class VolumeRepairPlanner {
   }
 
   private void maintain(GlusterVolume actual) {
-    reportReplicaCount();
-    reportArbiter(actual);
-    reportNodes();
-    reportRoots();
+    BrickSet bricks = new BrickSet(context, created, actual);
     created
         .replacement()
         .ifPresent(
-            replacement ->
-                new ReplaceBrickPlanner(context, created, builder).resume(replacement, actual));
+            replacement -> new ReplaceBrickPlanner(bricks, builder).resume(replacement, actual));
     if (context.runningStep(context::isCreation).isEmpty()) {
-      checkDisks(actual);
+      checkDisks(bricks);
     }
     planCommand(actual);
   }
@@ -91,123 +84,43 @@ final class VolumeRepairPlanner {
    * Must not run during volume creation, because some nodes are observed before it and others after
    * it.
    */
-  private void checkDisks(GlusterVolume actual) {
-    created.bricks().stream()
-        .filter(
-            location -> !isBeingReplaced(location) && !context.input().isRemoved(location.node()))
-        .forEach(location -> checkDisk(location, actual));
-  }
-
-  private void reportReplicaCount() {
-    int desired = context.spec().replicas() + (context.spec().arbiter().isPresent() ? 1 : 0);
-    if (desired != created.bricks().size()) {
-      builder.addWaiting(
-          context.subject(),
-          new Reason.NeedsOperator(
-              "the volume has "
-                  + created.bricks().size()
-                  + " bricks, but cluster.yml specifies "
-                  + desired,
-              "changing the number of bricks is not supported yet; change the replicas and arbiter"
-                  + " settings in cluster.yml to match the volume"));
+  private void checkDisks(BrickSet bricks) {
+    ReplaceBrickPlanner replacer = new ReplaceBrickPlanner(bricks, builder);
+    for (BrickLocation location : created.bricks()) {
+      if (!replacer.isBeingReplaced(location)
+          && !bricks.isDiscarded(location)
+          && bricks.successor(location).isPresent()) {
+        checkDisk(location);
+        replacer.proposeIfNeeded(location);
+      }
     }
-  }
-
-  /**
-   * The brick count cannot tell replica 3 from replica 2 with an arbiter. The arbiter is the last
-   * brick.
-   */
-  private void reportArbiter(GlusterVolume actual) {
-    Optional<NodeName> arbiter =
-        actual.arbiters() == 0 ? Optional.empty() : Optional.of(created.bricks().getLast().node());
-    if (!context.spec().arbiter().equals(arbiter)) {
-      builder.addWaiting(context.subject(), arbiterMismatch(arbiter));
-    }
-  }
-
-  private static Reason arbiterMismatch(Optional<NodeName> arbiter) {
-    String description =
-        arbiter
-            .map(node -> "the brick on " + node + " is an arbiter")
-            .orElse("the volume has no arbiter");
-    return new Reason.NeedsOperator(
-        description + ", which does not match cluster.yml",
-        "changing the arbiter is not supported yet; change cluster.yml to match the volume");
-  }
-
-  /** If the spec lists no nodes, the bricks stay on the nodes that were chosen at creation. */
-  private void reportNodes() {
-    TreeSet<NodeName> desired = new TreeSet<>(context.spec().nodes());
-    if (desired.isEmpty()) {
-      return;
-    }
-    context.spec().arbiter().ifPresent(desired::add);
-    TreeSet<NodeName> hosts = new TreeSet<>();
-    created.bricks().forEach(location -> hosts.add(location.node()));
-    if (!desired.equals(hosts)) {
-      builder.addWaiting(
-          context.subject(),
-          new Reason.NeedsOperator(
-              "its bricks are on "
-                  + joinNames(hosts)
-                  + ", but cluster.yml specifies "
-                  + joinNames(desired),
-              "moving a brick to another node is not supported yet; specify "
-                  + joinNames(hosts)
-                  + " in cluster.yml"));
-    }
-  }
-
-  private static String joinNames(SortedSet<NodeName> nodes) {
-    return nodes.stream().map(NodeName::value).collect(Collectors.joining(", "));
-  }
-
-  private void reportRoots() {
-    created.bricks().stream()
-        .filter(location -> !location.root().equals(context.spec().brickRoot()))
-        .forEach(
-            location ->
-                builder.addWaiting(
-                    context.subject(), location.node(), context.rootMismatch(location)));
-  }
-
-  private boolean isBeingReplaced(BrickLocation location) {
-    return created
-        .replacement()
-        .filter(replacement -> replacement.oldBrick().equals(location))
-        .isPresent();
   }
 
   /** A brick without its marker was lost with its disk. */
-  private void checkDisk(BrickLocation location, GlusterVolume actual) {
+  private void checkDisk(BrickLocation location) {
+    if (context.input().isRemoved(location.node()) || context.isBlank(location)) {
+      return;
+    }
     switch (context.directoryAt(location)) {
       case DirectoryState.InUse inUse -> {}
       case DirectoryState.Unknown(String reason) ->
           builder.addWaiting(context.subject(), location.node(), new Reason.Unknown(reason));
-      case DirectoryState.DiskMissing(HostPath disk) ->
+      case DirectoryState.DiskMissing(HostPath disk) -> {
+        if (location.root().equals(context.spec().brickRoot())) {
           builder.addWaiting(
               context.subject(),
               location.node(),
               VolumeContext.diskNotMounted(location.node(), disk));
-      case DirectoryState.Absent absent -> reportLost(location, actual);
-      case DirectoryState.Ready(boolean blank) -> {
-        if (blank) {
-          new ReplaceBrickPlanner(context, created, builder).proposeIfNeeded(location, actual);
-        } else {
-          reportLost(location, actual);
         }
       }
-      case DirectoryState.Foreign foreign -> reportLost(location, actual);
+      case DirectoryState.Absent _, DirectoryState.Ready _, DirectoryState.Foreign _ ->
+          builder.addWaiting(
+              context.subject(),
+              location.node(),
+              brickMissing(
+                  location,
+                  "mount its disk; if the disk is lost, approve the brick's replacement"));
     }
-  }
-
-  private void reportLost(BrickLocation location, GlusterVolume actual) {
-    builder.addWaiting(
-        context.subject(),
-        location.node(),
-        brickMissing(
-            location, "mount its disk; if the disk is lost, approve the brick's replacement"));
-    new ReplaceBrickPlanner(context, created, builder).proposeIfNeeded(location, actual);
   }
 
   static Reason brickMissing(BrickLocation location, String remedy) {

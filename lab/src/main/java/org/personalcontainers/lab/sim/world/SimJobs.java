@@ -32,6 +32,12 @@ final class SimJobs {
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
       case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
       case BackgroundJob.IndexFiles _ -> new JobStatus.Succeeded("");
+      case BackgroundJob.RestartGlusterd _ -> {
+        machine.glusterd().restart();
+        yield new JobStatus.Succeeded("");
+      }
+      case BackgroundJob.MeasureSpace _ ->
+          new JobStatus.Succeeded("{\"usedBytes\": 1000, \"freeBytes\": 1000000}");
     };
   }
 

@@ -1,0 +1,119 @@
+package org.personalcontainers.lab.drill;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.RealNode;
+
+/**
+ * Moves all bricks to another disk, turns one into an arbiter, and then into a full replica again.
+ * A client writes throughout.
+ */
+final class MoveBrickDrill implements Drill {
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
+
+  /** The lab mounts the brick disk at /gluster, so this directory is on the other disk. */
+  private static final String TARGET = "/srv/bricks";
+
+  @Override
+  public String name() {
+    return "move-brick";
+  }
+
+  @Override
+  public String description() {
+    return "move the bricks to another disk and change the arbiter; no write may be lost";
+  }
+
+  @Override
+  public void run(DrillContext context) {
+    RealNode node = context.node("pi1");
+    VolumeBricks bricks = new VolumeBricks(context, node);
+    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2"))) {
+      refusesSmallDisk(context, node);
+
+      List<String> before = bricks.list();
+      change(context, node, "bricks: " + TARGET, 0);
+      context.check(
+          bricks.list().stream().filter(b -> b.contains(":" + TARGET)).count() == 3,
+          "the bricks were not moved: " + bricks.list());
+      String result = node.output("pcctl", "operation", "ls", "--output", "json");
+      for (String old : before) {
+        String[] parts = old.split(":", 2);
+        context
+            .node(parts[0])
+            .output("test", "-f", parts[1] + "/" + writer.directory() + "/file-0");
+        context.check(result.contains(old), "the result does not mention " + old + ": " + result);
+      }
+      bricks.verify(writer);
+
+      change(context, node, "bricks: " + TARGET + ", replicas: 2, arbiter: pi3", 4);
+      context.check(bricks.list().getLast().endsWith("(arbiter)"), "no arbiter: " + bricks.list());
+      change(context, node, "bricks: " + TARGET + ", replicas: 3", 0);
+      context.check(
+          bricks.list().stream().filter(b -> !b.endsWith("(arbiter)")).count() == 3,
+          "the arbiter was not replaced: " + bricks.list());
+      writer.awaitWrites();
+      bricks.verify(writer);
+      context.log(writer.verify(context.node("pi3")));
+    }
+    context.awaitHealthy(System.nanoTime(), "bricks changed");
+  }
+
+  private static void refusesSmallDisk(DrillContext context, RealNode node) {
+    node.shell(
+        "head -c 2M /dev/urandom > /opt/docker/large && mkdir -p /srv/small && mount -t tmpfs -o size=1m small /srv/small");
+    CommandResult result = apply(node, "bricks: /srv/small", "--dry-run");
+    node.shell("umount /srv/small");
+    context.check(
+        !result.ok() && result.text().contains("not enough space"),
+        "a disk that is too small was not refused: " + result.text());
+    context.log(result.text().strip());
+  }
+
+  /** The exit code 4 means that the change needs an approval. */
+  private static void change(DrillContext context, RealNode node, String settings, int exitCode) {
+    long startNanos = System.nanoTime();
+    CommandResult result = apply(node, settings, "--yes");
+    context.log(result.text().strip());
+    context.check(result.exitCode() == exitCode, "unexpected exit code " + result.exitCode());
+    if (exitCode != 0) {
+      OperationList operations =
+          JsonCodec.of(OperationList.class)
+              .read(
+                  node.output("pcctl", "operation", "ls", "--output", "json")
+                      .getBytes(StandardCharsets.UTF_8));
+      String id =
+          operations.operations().stream()
+              .filter(item -> item.state() == Operation.State.RUNNING)
+              .findFirst()
+              .orElseThrow()
+              .id()
+              .value();
+      context.log(
+          node.outputWithin(TIMEOUT, "pcctl", "operation", "show", id, "--watch", "--yes").strip());
+    }
+    context.log("%s: done after %.1f s".formatted(settings, DrillContext.secondsSince(startNanos)));
+  }
+
+  private static CommandResult apply(RealNode node, String settings, String option) {
+    String yaml =
+        node.output("pcctl", "cluster", "show", "--output", "yaml")
+                .replaceAll("(?m)^storage:.*\n(?: .*\n)*", "")
+            + "storage: {volumes: {docker: {"
+            + settings
+            + "}}}\n";
+    return node.runWithin(
+        TIMEOUT,
+        "sh",
+        "-c",
+        "printf '%s' \"$1\" | pcctl cluster apply --file - $2",
+        "sh",
+        yaml,
+        option);
+  }
+}

@@ -1,0 +1,77 @@
+package org.personalcontainers.lab.drill;
+
+import java.time.Duration;
+import java.util.List;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.lab.cluster.LabBootstrapper;
+import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.RealNode;
+
+/**
+ * Replaces a dead brick node with a node of another name. The dead machine is then reinstalled and
+ * takes the place of a running node.
+ */
+final class ReplaceNodeDrill implements Drill {
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final NodeName DEAD = new NodeName("pi3");
+
+  @Override
+  public String name() {
+    return "replace-node";
+  }
+
+  @Override
+  public String description() {
+    return "replace a dead and a running node under other names; no write may be lost";
+  }
+
+  @Override
+  public void run(DrillContext context) {
+    context.ensureFourthNode();
+    RealNode node = context.node("pi1");
+    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2"))) {
+      context.lab().kill(List.of(DEAD));
+      writer.awaitWrites();
+      context.await(
+          TIMEOUT,
+          "a leader",
+          () -> node.run("pcctl", "node", "replace", "pi3", "--with", "pi4", "--dry-run").ok());
+      replace(context, writer, "pi3", "pi4");
+      reinstall(context, DEAD);
+
+      writer.moveTo(context.node("pi3"));
+      CommandResult removal = node.run("pcctl", "node", "rm", "pi4", "--dry-run");
+      context.check(
+          !removal.ok() && removal.text().contains("pcctl node replace pi4 --with"),
+          "`node rm` of a brick node did not suggest `node replace`: " + removal.text());
+      replace(context, writer, "pi4", "pi3");
+    }
+    reinstall(context, new NodeName("pi4"));
+  }
+
+  private static void replace(
+      DrillContext context, ChecksumWriter writer, String old, String next) {
+    RealNode node = context.node("pi1");
+    long startNanos = System.nanoTime();
+    CommandResult result =
+        node.runWithin(TIMEOUT, "pcctl", "node", "replace", old, "--with", next, "--yes");
+    context.log(result.text().strip());
+    context.check(result.ok(), "`node replace` failed with exit code " + result.exitCode());
+    context.log(
+        "%s replaced with %s after %.1f s"
+            .formatted(old, next, DrillContext.secondsSince(startNanos)));
+    String state = node.shell("gluster pool list; gluster volume info; pcctl cluster show");
+    context.check(
+        !state.contains(old) && state.contains(": " + next + ":/"), "unexpected state: " + state);
+    writer.awaitWrites();
+    new VolumeBricks(context, node).verify(writer);
+    context.log(writer.verify(context.node(next)));
+  }
+
+  private static void reinstall(DrillContext context, NodeName name) {
+    long startNanos = System.nanoTime();
+    context.lab().wipe(name);
+    new LabBootstrapper(context.lab()).writeJoinFiles();
+    context.awaitHealthy(startNanos, name + " joined as a new node");
+  }
+}

@@ -1,0 +1,152 @@
+package org.personalcontainers.lab.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
+import org.personalcontainers.lab.sim.Scenario.Trigger;
+import org.personalcontainers.lab.sim.Simulation.Outcome;
+import org.personalcontainers.manager.planner.Planner;
+
+/** Changes the bricks of a volume in a running cluster, with and without power cuts. */
+final class BrickChangeSimulationTest {
+  private static final long SEEDS = Long.getLong("sim.brickSeeds", 3);
+  private static final long EDIT_TIME = 120_000;
+
+  /** A change to the volume, and whether it needs an approval in a healthy cluster. */
+  enum Change {
+    GROW(on(1), on(1, 2, 3), false),
+    OTHER_DISK(on(1, 2, 3), onUsb(on(1, 2, 3)), false),
+    OTHER_NODE(on(1, 2, 3), on(2, 3, 4), false),
+    ONLY_BRICK_TO_OTHER_NODE(on(1), on(2), false),
+    ARBITER_TO_REPLICA(withArbiter(3), on(1, 2, 3), false),
+    ARBITER_TO_OTHER_NODE(withArbiter(3), withArbiter(4), false),
+    ARBITER_VOLUME_TO_OTHER_DISK(withArbiter(3), onUsb(withArbiter(3)), false),
+    REPLICA_TO_ARBITER(on(1, 2, 3), withArbiter(3), true),
+    SHRINK(on(1, 2, 3), on(2), true);
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final VolumeSpec before;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final VolumeSpec after;
+
+    private final boolean needsApproval;
+
+    Change(VolumeSpec before, VolumeSpec after, boolean needsApproval) {
+      this.before = before;
+      this.after = after;
+      this.needsApproval = needsApproval;
+    }
+  }
+
+  private static VolumeSpec on(int... nodes) {
+    return VolumeSpec.builder(new VolumeName("docker"), VolumeSpec.DEFAULT_MOUNT)
+        .replicas(nodes.length)
+        .nodes(IntStream.of(nodes).mapToObj(SpecGenerator::name).toList())
+        .build();
+  }
+
+  private static VolumeSpec withArbiter(int node) {
+    return on(1, 2).toBuilder().arbiter(Optional.of(SpecGenerator.name(node))).build();
+  }
+
+  private static VolumeSpec onUsb(VolumeSpec volume) {
+    return volume.toBuilder().bricks(new HostPath("/media/usb")).build();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void asksForApprovalOnlyIfACopyIsLost(Change change) {
+    Simulation.Result result = run(1, change.before, List.of(edit(0, change.after)));
+    assertEquals(new Outcome.Converged(), result.outcome());
+    assertEquals(change.needsApproval ? 1 : 0, result.interventions().approvals());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void convergesAfterPowerCuts(Change change) {
+    for (long seed = 7; seed < 7 + SEEDS; seed++) {
+      SimRandom random = SimRandom.of(seed);
+      NodeName node = SpecGenerator.name(random.between(1, 4));
+      ScenarioEvent fault =
+          seed % 3 == 0
+              ? new ScenarioEvent.PowerCutAll(20_000)
+              : new ScenarioEvent.Crash(
+                  node,
+                  random.pick(List.of(ScenarioEvent.Edge.values())),
+                  random.between(1, 6),
+                  random.between(5_000, 60_000));
+      List<ScheduledEvent> events =
+          List.of(
+              edit(0, change.after),
+              at(random.between(1, seed % 3 == 0 ? 40_000 : 1_000), fault),
+              at(45_000, new ScenarioEvent.Approved()));
+      assertEquals(
+          new Outcome.Converged(), run(seed, change.before, events).outcome(), "seed " + seed);
+    }
+  }
+
+  @Test
+  void returnsToOldBricksIfChangeIsReverted() {
+    for (long delay = 1_000; delay < 40_000; delay += 6_000) {
+      List<ScheduledEvent> events = List.of(edit(0, onUsb(on(2, 3, 4))), edit(delay, on(1, 2, 3)));
+      assertEquals(new Outcome.Converged(), run(delay, on(1, 2, 3), events).outcome(), "" + delay);
+    }
+  }
+
+  @Test
+  void replacesBrickOfDeadNodeAfterApproval() {
+    List<ScheduledEvent> events =
+        List.of(
+            at(0, new ScenarioEvent.PermanentFailure(SpecGenerator.name(3))),
+            edit(60_000, on(1, 2, 4)));
+    Simulation.Result result = run(1, on(1, 2, 3), events);
+    assertFalse(result.outcome() instanceof Outcome.Failed, result.outcome().describe());
+    assertEquals(1, result.interventions().approvals());
+    assertTrue(result.history().stream().anyMatch(line -> line.contains("BricksVerified")));
+  }
+
+  private static ScheduledEvent edit(long delay, VolumeSpec volume) {
+    return at(delay, new ScenarioEvent.Edited(new SpecEdit.VolumeChanged(volume)));
+  }
+
+  private static ScheduledEvent at(long delay, ScenarioEvent event) {
+    return new ScheduledEvent(EDIT_TIME + delay, Trigger.IMMEDIATE, event);
+  }
+
+  private static Simulation.Result run(long seed, VolumeSpec volume, List<ScheduledEvent> events) {
+    TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>();
+    IntStream.rangeClosed(1, 4).mapToObj(SpecGenerator::plain).forEach(n -> nodes.put(n.name(), n));
+    ClusterSpec spec =
+        ClusterSpec.builder(new ClusterName("home"), nodes)
+            .storage(
+                new StorageSpec(
+                    StorageSpec.Driver.GLUSTER, new TreeMap<>(Map.of(volume.name(), volume))))
+            .build();
+    Scenario scenario = new Scenario(spec, events, events.getLast().time() + 30_000);
+    Simulation.Result result =
+        Simulation.run(seed, scenario, new Planner()::plan, RunHistory.Tracing.ON);
+    if (result.outcome() instanceof Outcome.Failed) {
+      result.history().forEach(System.out::println);
+    }
+    return result;
+  }
+}

@@ -1,0 +1,357 @@
+package org.personalcontainers.gluster.plan;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.OperationSteps;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.DirectorySpace;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
+
+/**
+ * Brings the bricks of a volume in line with the spec, as part of an operation. A brick is added,
+ * healed and verified before the one that it supersedes is removed.
+ *
+ * <p>Bricks are added one at a time. Two empty bricks would outvote a single full one, and open
+ * files would fail. With an even count, {@code cluster.quorum-type auto} lets the first brick break
+ * ties, so no split-brain is possible.
+ */
+record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
+  private static final int MAX_ATTEMPTS = 3;
+  private static final JsonCodec<DirectorySpace> SPACE = JsonCodec.of(DirectorySpace.class);
+
+  /**
+   * Returns true once the volume has the bricks of the spec, all verified. Until then, it plans the
+   * next step and reports progress.
+   */
+  static boolean converge(VolumeContext context, OperationSteps steps) {
+    Optional<BrickSet> bricks = BrickSet.of(context);
+    if (bricks.isEmpty()
+        || !bricks.get().isRecorded(bricks.get().actual())
+        || bricks.get().runningChange().isPresent()) {
+      steps.progress("updating the bricks of volume " + context.spec().name(), 0, 0);
+      bricks
+          .flatMap(BrickSet::unknownBrick)
+          .ifPresent(
+              brick ->
+                  steps.waitFor(
+                      new Reason.NeedsOperator(
+                          "Gluster has a brick that the cluster did not add: " + brick.path(),
+                          "undo the manual change to the volume")));
+      return false;
+    }
+    if (bricks.get().matchesSpec()) {
+      return true;
+    }
+    new BrickChangePlanner(bricks.get(), steps).plan();
+    return false;
+  }
+
+  private void plan() {
+    List<BrickLocation> discarded =
+        bricks.created().bricks().stream().filter(bricks::isDiscarded).toList();
+    List<BrickLocation> surplus = surplus();
+    if (bricks.replicas().stream().noneMatch(bricks.changes()::isTrusted)) {
+      steps.fail("no brick of volume " + volume() + " is known to have all files");
+    } else if (!bricks.changes().adding().isEmpty()) {
+      add(bricks.changes().adding().getFirst());
+    } else if (!discarded.isEmpty()) {
+      remove(discarded, true);
+    } else if (!bricks.changes().unverified().isEmpty()) {
+      verify();
+    } else if (!surplus.isEmpty()) {
+      remove(
+          Stream.concat(surplus.stream(), bricks.arbiter().stream()).toList(),
+          bricks.changes().superseded().containsAll(surplus));
+    } else if (bricks.arbiter().isPresent()) {
+      removeArbiter(bricks.arbiter().get());
+    } else {
+      steps.progress("preparing a new brick", 0, 0);
+      nextNode().filter(_ -> isHealthy()).ifPresent(this::recordAddition);
+    }
+  }
+
+  /** Returns the replicas beyond the count in the spec. A superseded one is removed first. */
+  private List<BrickLocation> surplus() {
+    List<BrickLocation> unwanted =
+        bricks.replicas().stream().filter(brick -> !bricks.isWanted(brick)).toList();
+    List<BrickLocation> superseded =
+        unwanted.stream().filter(bricks.changes().superseded()::contains).toList();
+    return (superseded.isEmpty() ? unwanted : superseded)
+        .stream()
+            .sorted(Comparator.comparing(this::isUsable).thenComparing(this::staysOnNode))
+            .limit(Math.max(0, bricks.replicas().size() - context().spec().replicas()))
+            .toList();
+  }
+
+  private boolean staysOnNode(BrickLocation brick) {
+    return bricks.layout().replicaNodes().contains(brick.node());
+  }
+
+  /**
+   * Gluster cannot add a brick to a volume with an arbiter, so the arbiter is removed first and
+   * added again last. An arbiter that is down and still needed is replaced instead.
+   */
+  private void removeArbiter(BrickLocation arbiter) {
+    boolean blocked = bricks.successor(arbiter).isPresent() && !isHealthy();
+    if (!blocked && bricks.layout().nodes().stream().allMatch(node -> isReady(newLocation(node)))) {
+      remove(List.of(arbiter), true);
+    } else {
+      steps.progress("preparing a new brick", 0, 0);
+    }
+  }
+
+  private Optional<NodeName> nextNode() {
+    return bricks.missingReplicas().stream().findFirst().or(bricks::missingArbiter);
+  }
+
+  private BrickLocation newLocation(NodeName node) {
+    return context()
+        .location(node, context().nextBrickNumber(List.of(node), bricks.created().highestNumber()));
+  }
+
+  private void recordAddition(NodeName node) {
+    BrickLocation location = newLocation(node);
+    List<BrickLocation> superseded =
+        bricks.replicas().stream()
+            .filter(_ -> bricks.replicas().size() >= context().spec().replicas())
+            .filter(
+                brick ->
+                    !bricks.isWanted(brick) && bricks.successor(brick).equals(Optional.of(node)))
+            .limit(1)
+            .toList();
+    if (isReady(location)) {
+      record(new LedgerEntry.BrickAdditionPending(volume(), List.of(location), superseded));
+    }
+  }
+
+  /** Returns whether a brick can be created there, and reports the reason if not. */
+  private boolean isReady(BrickLocation location) {
+    NodeName node = location.node();
+    Optional<Reason> blocker =
+        context()
+            .creationBlocker(location)
+            .or(
+                () ->
+                    new PeerHandshakeCheck(context().input(), context().pool())
+                        .unfinished(node)
+                        .map(Reason.Prerequisite::new));
+    blocker.ifPresent(
+        reason -> steps.builder().addWaiting(steps.operation().subject(), node, reason));
+    return blocker.isEmpty();
+  }
+
+  private void add(BrickLocation location) {
+    steps.progress("adding brick " + BrickSet.describe(List.of(location)), 0, 0);
+    boolean arbiter = bricks.missingReplicas().isEmpty();
+    if (!bricks.layout().wants(location, arbiter) || !nextNodes().contains(location.node())) {
+      if (bricks.confirmsNoChangeBy(firstNode())) {
+        record(new LedgerEntry.BrickAdditionPending(volume(), List.of(), List.of()));
+      }
+      return;
+    }
+    if (!isReady(location)) {
+      return;
+    }
+    switch (context().directoryAt(location)) {
+      case DirectoryState.Ready(boolean complete) when complete -> {
+        NodeName executor = firstNode();
+        if (isHealthy() && (arbiter || fits(location)) && canRunOn(executor)) {
+          steps.add(
+              new StorageStep.AddBricks(
+                  executor,
+                  volume(),
+                  bricks.actual().id(),
+                  List.of(location),
+                  bricks.created().bricks().size() + 1,
+                  arbiter ? 1 : 0));
+        }
+      }
+      case DirectoryState.InUse _, DirectoryState.Foreign _ -> retryElsewhere(location);
+      default -> steps.add(new StorageStep.CreateBrick(location.node(), volume(), location));
+    }
+  }
+
+  /** Fails the operation if the new brick would fill its disk. */
+  private boolean fits(BrickLocation location) {
+    Optional<DirectorySpace> source = measure(source(), "source-" + location.number());
+    Optional<DirectorySpace> target =
+        source.flatMap(_ -> measure(location, "target-" + location.number()));
+    if (source.isEmpty() || target.isEmpty()) {
+      return false;
+    }
+    Optional<String> shortage = source.get().shortage(target.get());
+    shortage.ifPresent(
+        reason ->
+            steps.fail(
+                "not enough space for brick %s: %s"
+                    .formatted(BrickSet.describe(List.of(location)), reason)));
+    return shortage.isEmpty();
+  }
+
+  private Optional<DirectorySpace> measure(BrickLocation brick, String role) {
+    String name = "space-" + volume() + "-" + role;
+    return steps
+        .awaitJob(
+            "checking free space", brick.node(), name, new BackgroundJob.MeasureSpace(brick.path()))
+        .map(result -> SPACE.read(result.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** Returns the brick that a new one is compared with. */
+  private BrickLocation source() {
+    return Stream.concat(bricks.changes().superseded().stream(), bricks.replicas().stream())
+        .filter(bricks.changes()::isTrusted)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private NodeName firstNode() {
+    return bricks.created().bricks().getFirst().node();
+  }
+
+  private List<NodeName> nextNodes() {
+    return Stream.concat(bricks.missingReplicas().stream(), bricks.missingArbiter().stream())
+        .toList();
+  }
+
+  /** A failed attempt leaves a volume-id xattr, so the next one needs another directory. */
+  private void retryElsewhere(BrickLocation unusable) {
+    if (!bricks.confirmsNoChangeBy(firstNode())) {
+      return;
+    }
+    recordAddition(unusable.node());
+    int recorded =
+        bricks.created().bricks().stream().mapToInt(BrickLocation::number).max().orElse(0);
+    if ((unusable.number() - recorded) % MAX_ATTEMPTS == 0) {
+      steps.fail(
+          "Gluster has repeatedly failed to add a brick on %s; for the cause, run: pcctl events"
+              .formatted(unusable.node()));
+    }
+  }
+
+  private void verify() {
+    List<BrickLocation> added = bricks.changes().unverified();
+    if (!isHealthy() || !bricks.allConfirm(BrickChangePlanner::isHealed)) {
+      steps.progress("copying files to " + BrickSet.describe(added) + pendingFiles(), 0, 0);
+      return;
+    }
+
+    List<BrickLocation> compared =
+        Stream.concat(Stream.of(source()), added.stream().filter(brick -> !bricks.isArbiter(brick)))
+            .toList();
+    if (new BrickVerifier(steps, compared).verify()) {
+      record(new LedgerEntry.BricksVerified(volume(), added));
+    }
+  }
+
+  private String pendingFiles() {
+    return bricks
+        .actual()
+        .pendingHeals()
+        .ifKnown()
+        .filter(files -> files > 0)
+        .map(files -> " (" + files + " pending heal)")
+        .orElse("");
+  }
+
+  private static boolean isHealed(GlusterVolume report) {
+    return report.pendingHeals().equals(Fact.known(0));
+  }
+
+  /**
+   * A remaining brick's node runs the command, so that the approval ID does not depend on the
+   * coordinator.
+   *
+   * @param keepsCopies whether the volume has as many verified copies afterwards as before the
+   *     change
+   */
+  private void remove(List<BrickLocation> removed, boolean keepsCopies) {
+    steps.progress("removing " + BrickSet.describe(removed), 0, 0);
+    List<BrickLocation> remaining =
+        bricks.created().bricks().stream().filter(b -> !removed.contains(b)).toList();
+    if (remaining.isEmpty() || !areUsable(remaining) || !canRunOn(remaining.getFirst().node())) {
+      return;
+    }
+    NodeName executor = remaining.getFirst().node();
+    GlusterVolume report = context().pool().volume(executor, volume()).orElseThrow();
+    boolean online =
+        removed.stream().allMatch(brick -> bricks.isOnline(report, brick) && isUsable(brick));
+    if (remaining.stream().noneMatch(bricks.changes()::isTrusted)) {
+      steps.waitFor(new Reason.Unsafe(List.of("no verified brick would remain")));
+    } else if (!remaining.stream().allMatch(brick -> bricks.isOnline(report, brick))) {
+      steps.waitFor(new Reason.Prerequisite(executor + " to report the other bricks online"));
+    } else if (online && !bricks.allConfirm(BrickChangePlanner::isHealed)) {
+      steps.waitFor(new Reason.Prerequisite("pending heals to finish"));
+    } else {
+      boolean lossless = keepsCopies && (online || removed.stream().allMatch(context()::isBlank));
+      steps.add(
+          new StorageStep.RemoveBricks(
+              executor,
+              volume(),
+              report.id(),
+              removed,
+              remaining.size(),
+              lossless
+                  ? StorageStep.RemoveBricks.Loss.NONE
+                  : StorageStep.RemoveBricks.Loss.REPLICA));
+    }
+  }
+
+  private boolean canRunOn(NodeName executor) {
+    PoolView pool = context().pool();
+    Optional<String> blocker = pool.commandBlocker().or(() -> pool.missingQuorum(executor));
+    if (blocker.isEmpty()
+        && (!bricks.allConfirm(bricks::isRecorded) || pool.volume(executor, volume()).isEmpty())) {
+      blocker = Optional.of("all Gluster nodes to report the same bricks");
+    }
+    blocker.ifPresent(description -> steps.waitFor(new Reason.Prerequisite(description)));
+    return blocker.isEmpty();
+  }
+
+  private boolean isHealthy() {
+    return areUsable(bricks.created().bricks());
+  }
+
+  /** Reports the first brick that is not usable. */
+  private boolean areUsable(List<BrickLocation> required) {
+    Optional<BrickLocation> down = required.stream().filter(brick -> !isUsable(brick)).findFirst();
+    down.ifPresent(
+        brick ->
+            steps.waitFor(
+                new Reason.Prerequisite(
+                    "brick "
+                        + BrickSet.describe(List.of(brick))
+                        + " to be online, or to be replaced")));
+    return down.isEmpty();
+  }
+
+  private boolean isUsable(BrickLocation brick) {
+    return bricks.isOnline(bricks.actual(), brick)
+        && context().directoryAt(brick) instanceof DirectoryState.InUse
+        && !bricks.changes().emptied().contains(brick);
+  }
+
+  private void record(LedgerEntry entry) {
+    steps.add(new WriteLedger(entry));
+  }
+
+  private VolumeContext context() {
+    return bricks.context();
+  }
+
+  private VolumeName volume() {
+    return bricks.actual().name();
+  }
+}

@@ -1,0 +1,227 @@
+package org.personalcontainers.gluster.plan;
+
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
+import org.personalcontainers.core.plan.OperationSteps;
+import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.WriteLedger;
+
+/** Starts and ends the operations that change bricks: for one volume, or to replace a node. */
+record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder builder) {
+  void plan(List<VolumeContext> volumes) {
+    Operations operations = input.ledger().operations();
+    if (operations.running().stream()
+        .anyMatch(op -> op.task() instanceof OperationTask.RecoverCluster)) {
+      return;
+    }
+    volumes.forEach(this::planVolume);
+    for (Operation operation : operations.running()) {
+      OperationSteps steps = new OperationSteps(operation, input, builder);
+      if (operation.task() instanceof OperationTask.ReplaceNode task) {
+        replaceNode(steps, task, volumes);
+      } else if (operation.task() instanceof OperationTask.ChangeBricks task) {
+        volumes.stream()
+            .filter(context -> context.spec().name().equals(task.name()))
+            .findFirst()
+            .ifPresentOrElse(
+                context -> changeBricks(steps, task, context),
+                () -> steps.fail("volume " + task.name() + " is no longer in cluster.yml"));
+      }
+    }
+    detachFormerPeers();
+  }
+
+  private void planVolume(VolumeContext context) {
+    BrickSet.of(context)
+        .ifPresent(
+            bricks -> {
+              bricks
+                  .unrecordedChange()
+                  .ifPresent(entry -> builder.add(context.subject(), new WriteLedger(entry)));
+              VolumeName name = context.spec().name();
+              if (!bricks.matchesSpec()
+                  && bricks.isRecorded(bricks.actual())
+                  && input.ledger().operations().runningOn(name).isEmpty()
+                  && !isPartOfReplacement(bricks)) {
+                refusal(bricks)
+                    .ifPresentOrElse(
+                        reason -> builder.addWaiting(context.subject(), reason),
+                        () ->
+                            OperationSteps.start(
+                                input,
+                                builder,
+                                context.subject(),
+                                new OperationTask.ChangeBricks(name, bricks.created().bricks())));
+              }
+            });
+  }
+
+  private boolean isPartOfReplacement(BrickSet bricks) {
+    return input.ledger().operations().running().stream()
+        .anyMatch(
+            operation ->
+                operation.task() instanceof OperationTask.ReplaceNode task
+                    && bricks.layout().nodes().contains(task.newNode()));
+  }
+
+  private Optional<Reason> refusal(BrickSet bricks) {
+    if (input.spec().storage().driver() != StorageSpec.Driver.GLUSTER) {
+      return Optional.of(
+          new Reason.NeedsOperator(
+              "the volume has the bricks "
+                  + BrickSet.describe(bricks.created().bricks())
+                  + ", but cluster.yml selects local storage",
+              "set storage: {driver: gluster} in cluster.yml"));
+    }
+    if (!bricks.layout().hasEnoughNodes()) {
+      return Optional.of(
+          new Reason.Advisory(
+              "the cluster has too few nodes for "
+                  + bricks.layout().spec().replicas()
+                  + " replicas",
+              "add nodes; the volume is then replicated automatically"));
+    }
+    return bricks.mayHaveSource()
+        ? Optional.empty()
+        : Optional.of(new Reason.Prerequisite("a node with a complete copy of the volume"));
+  }
+
+  private void changeBricks(
+      OperationSteps steps, OperationTask.ChangeBricks task, VolumeContext context) {
+    Optional<BrickSet> bricks = BrickSet.of(context);
+    if (bricks
+        .filter(set -> !set.matchesSpec())
+        .flatMap(this::refusal)
+        .filter(reason -> !(reason instanceof Reason.Prerequisite))
+        .isPresent()) {
+      steps.fail("cluster.yml no longer has enough nodes for replicated storage");
+    } else if (BrickChangePlanner.converge(context, steps)) {
+      List<BrickLocation> current = bricks.orElseThrow().created().bricks();
+      steps.succeed(
+          "volume %s now uses %s%s"
+              .formatted(
+                  task.name(),
+                  BrickSet.describe(current),
+                  keptDirectories(
+                      task.before().stream().filter(b -> !current.contains(b)).toList())));
+    }
+  }
+
+  private static String keptDirectories(List<BrickLocation> bricks) {
+    return bricks.isEmpty()
+        ? ""
+        : "; these directories are no longer used and were not deleted: "
+            + BrickSet.describe(bricks);
+  }
+
+  /** The leader removes the old node from the spec once it is in no volume and not in the pool. */
+  private void replaceNode(
+      OperationSteps steps, OperationTask.ReplaceNode task, List<VolumeContext> volumes) {
+    NodeName old = task.oldNode();
+    if (!input.spec().nodes().containsKey(task.newNode())) {
+      steps.fail("node " + task.newNode() + " is no longer in cluster.yml");
+    } else if (moveBricks(steps, task, volumes)) {
+      if (input.ledger().hasBrickOn(old)) {
+        steps.fail(
+            "a volume that cluster.yml does not place on "
+                + task.newNode()
+                + " still has a brick on "
+                + old);
+      } else if (pool.isListed(old)) {
+        steps.progress("removing " + old + " from the Gluster pool", 0, 0);
+      } else if (input.isRemoved(old)) {
+        steps.succeed(
+            "replaced node " + old + " with " + task.newNode() + keptDirectories(task.bricks()));
+      } else if (hasNoClients(steps, old)) {
+        steps.progress(OperationTask.ReplaceNode.REMOVAL_PHASE, 0, 0);
+        if (NodeOutageSafetyCheck.checkNodeLoss(input, old)
+            instanceof NodeOutageSafetyCheck.Result.Unsafe(var reasons)) {
+          steps.waitFor(new Reason.Unsafe(reasons));
+        }
+      }
+    }
+  }
+
+  /** Works on one volume at a time. Returns true when all are done. */
+  private boolean moveBricks(
+      OperationSteps steps, OperationTask.ReplaceNode task, List<VolumeContext> volumes) {
+    for (VolumeContext context : volumes) {
+      if (!BrickNodeSelector.of(input, context.spec()).contains(task.newNode())) {
+        continue;
+      }
+      Optional<Operation> other = input.ledger().operations().runningOn(context.spec().name());
+      if (other.isPresent()) {
+        steps.progress("waiting for operation " + other.get().id(), 0, 0);
+        return false;
+      }
+      if (!BrickChangePlanner.converge(context, steps)) {
+        // Shows the volume's approvals as part of this operation.
+        builder.addWaiting(
+            context.subject(),
+            new Reason.InProgress(
+                steps.operation().id(), "moving a brick to " + task.newNode(), 0, 0));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * A mount that stays connected to the glusterd of a former peer would miss later changes to its
+   * volume. A restart makes it connect to another node.
+   */
+  private boolean hasNoClients(OperationSteps steps, NodeName old) {
+    return input.status(old).isEmpty()
+        || !input.ledger().peers().containsKey(old)
+        || steps
+            .awaitJob(
+                "disconnecting mounts from " + old,
+                old,
+                "restart-glusterd",
+                new BackgroundJob.RestartGlusterd())
+            .isPresent();
+  }
+
+  /** Other nodes stay in the pool without a brick, because mounts can be connected to them. */
+  private void detachFormerPeers() {
+    input
+        .ledger()
+        .peers()
+        .forEach(
+            (node, id) -> {
+              if (pool.hasLeft(node) && pool.coordinator().isPresent() && pool.isListed(node)) {
+                NodeName executor =
+                    pool.members().stream()
+                        .filter(
+                            member ->
+                                pool.view(member)
+                                    .filter(view -> view.peers().containsKey(id))
+                                    .isPresent())
+                        .findFirst()
+                        .orElseThrow();
+                pool.commandBlocker()
+                    .or(() -> pool.missingQuorum(executor))
+                    .ifPresentOrElse(
+                        blocker ->
+                            builder.addWaiting(
+                                PeeringPlanner.SUBJECT, new Reason.Prerequisite(blocker)),
+                        () ->
+                            builder.add(
+                                PeeringPlanner.SUBJECT,
+                                new StorageStep.DetachPeer(executor, node, id)));
+              }
+            });
+  }
+}
