@@ -87,7 +87,7 @@ class StoreRebuilderTest {
       strings = {
         "rm -r log snapshots",
         "rm -r log metadata members addresses",
-        "for file in log/*; do head -c 4096 /dev/urandom > $file; done"
+        "for file in log/*; do head -c 4096 /dev/zero | tr '\\0' '\\377' > $file; done"
       })
   void recoversEncryptedDocumentsFromExport(String damage) throws Exception {
     SingleManagerFixture fixture = bootstrapAndStop();
