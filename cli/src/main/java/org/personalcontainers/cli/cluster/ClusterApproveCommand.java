@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.cluster;
 
 import java.util.List;
+import org.personalcontainers.cli.change.ApprovalPrompt;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;

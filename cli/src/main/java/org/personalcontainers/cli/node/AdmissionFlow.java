@@ -2,12 +2,12 @@ package org.personalcontainers.cli.node;
 
 import java.io.PrintStream;
 import java.util.List;
+import org.personalcontainers.cli.change.ApprovalPrompt;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.client.UnreachableRetry;
-import org.personalcontainers.cli.cluster.ApprovalPrompt;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;

@@ -1,9 +1,9 @@
 package org.personalcontainers.cli.node;
 
 import java.util.List;
+import org.personalcontainers.cli.change.ApprovalPrompt;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
 import org.personalcontainers.cli.client.UnreachableRetry;
-import org.personalcontainers.cli.cluster.ApprovalPrompt;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;

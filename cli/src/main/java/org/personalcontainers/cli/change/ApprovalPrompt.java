@@ -1,7 +1,6 @@
-package org.personalcontainers.cli.cluster;
+package org.personalcontainers.cli.change;
 
 import java.util.List;
-import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.core.api.ApiEndpoints;
