@@ -70,6 +70,7 @@ public final class DrillCommand implements Callable<Integer> {
           new MoveBrickDrill(),
           new ReplaceNodeDrill(),
           new HostileNetworkDrill(),
+          new LostQuorumDrill(),
           new LostRaftLogsDrill(),
           new SingleManagerDrill());
 

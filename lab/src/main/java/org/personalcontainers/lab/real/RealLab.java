@@ -71,6 +71,18 @@ public final class RealLab implements AutoCloseable {
     bootAll(stopped, BrickDiskState.ATTACHED);
   }
 
+  /** Creates and boots more nodes. Nodes that are off stay off. */
+  public List<RealNode> addNodes(int count) {
+    List<NodeName> existing = nodes().stream().map(RealNode::name).toList();
+    long present = nodes().stream().filter(node -> node.kind() == NodeKind.NODE).count();
+    new LabLayout((int) present + count, List.of()).assignSlots(directory);
+    List<RealNode> added =
+        nodes().stream().filter(node -> !existing.contains(node.name())).toList();
+    added.forEach(node -> node.disks().create(baseImageFor(node)));
+    bootAll(added, BrickDiskState.ATTACHED);
+    return added;
+  }
+
   /** Creates only the lab's network, for containers that need no node. */
   void upWithoutNodes() {
     HostPrerequisites.ensure(progress);

@@ -118,6 +118,17 @@ final class LostMajorityTest {
   }
 
   @Test
+  void volumeWithOnlyArbiterReturnsWithReadmittedNode() {
+    spec = spec(3, "storage: {volumes: {docker: {replicas: 2, arbiter: pi2}}}\n");
+    lose(LOST);
+    at(ADMISSION, new ScenarioEvent.Edited(new SpecEdit.NodeAdded(node(1))));
+
+    assertConverges();
+    assertEquals(List.of(pi(1)), brickNodes());
+    assertEquals(1, bricks().getFirst().number());
+  }
+
+  @Test
   void warnsThatSurvivingCopyMayBeStale() {
     lose(LOST);
     run(RunHistory.Tracing.OFF);

@@ -62,6 +62,11 @@ public final class NodeYamlEditor {
               .with(Optional.<NodeSpec>empty())
               .orElse(text);
     }
+    return withStorage(text, desired);
+  }
+
+  /** Returns the text for a spec that differs from the given text in only its storage section. */
+  public static String withStorage(String text, ClusterSpec desired) {
     String printed = ClusterYaml.print(desired);
     Matcher storage = STORAGE_SECTION.matcher(printed);
     String section = storage.find() ? storage.group() : "";

@@ -8,9 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.history.NodeYamlEditor;
@@ -36,6 +40,8 @@ record AdmitNodeChange(
     Optional<JoinKeyRecord> key,
     String actor)
     implements StateChangeRequest {
+  private static final int REPLICAS = 3;
+
   static final String USED_UP = "the join key has reached its usage limit";
   static final String EXPIRED = "the join key has expired";
   static final String REVOKED =
@@ -100,7 +106,10 @@ record AdmitNodeChange(
   private StateChangeRequest.Proposal addToSpec(
       ClusterState state, ClusterSpec desired, List<DocumentWrite> writes) {
     SpecHistory history = new SpecHistory(store.documents());
-    String yaml = NodeYamlEditor.edit(history.yaml(state), desired, candidate.name());
+    String yaml =
+        NodeYamlEditor.withStorage(
+            NodeYamlEditor.edit(history.yaml(state), desired, candidate.name()),
+            withRestoredReplicas(state, desired));
     return switch (ClusterYaml.parse("cluster.yml", yaml)) {
       case ClusterSpecResult.Invalid(var problems) ->
           new StateChangeRequest.Proposal.Rejected(
@@ -112,6 +121,26 @@ record AdmitNodeChange(
         yield new StateChangeRequest.Proposal.Accepted(next, all);
       }
     };
+  }
+
+  /** A recovery from lost nodes leaves one replica. The third node allows three again. */
+  private static ClusterSpec withRestoredReplicas(ClusterState state, ClusterSpec spec) {
+    if (state.ledger().lostNodes().isEmpty()
+        || spec.nodes().size() != REPLICAS
+        || spec.storage().driver() != StorageSpec.Driver.GLUSTER) {
+      return spec;
+    }
+    TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
+    volumes.replaceAll(
+        (name, volume) ->
+            volume.replicas() == 1
+                    && volume.nodes().isEmpty()
+                    && state.ledger().volumes().get(name) instanceof VolumeRecord.Created
+                ? volume.toBuilder().replicas(REPLICAS).build()
+                : volume);
+    return spec.toBuilder()
+        .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
+        .build();
   }
 
   private RevisionList.Entry entry(ClusterState next) {

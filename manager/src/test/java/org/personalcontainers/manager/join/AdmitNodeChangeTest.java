@@ -5,13 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.LedgerWriter;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.manager.history.LabeledSpecs;
 import org.personalcontainers.manager.history.SpecHistory;
 import org.personalcontainers.manager.reconciler.ClusterState;
@@ -49,6 +59,37 @@ class AdmitNodeChangeTest extends AdmissionFixture {
     RevisionList.Revision stored = admitPi4();
     assertEquals(ClusterYaml.print(store.state().orElseThrow().spec()), stored.yaml());
     assertTrue(stored.diff().startsWith("- " + nodes), stored.diff());
+  }
+
+  @Test
+  void thirdNodeRestoresReplicasOnlyAfterRecovery() {
+    applySpec(
+        YAML.replace("loud one\n", "loud one\n  pi5: {address: 192.168.1.15}\n")
+            + "storage: {driver: gluster, volumes: {docker: {replicas: 1}}}\n");
+    VolumeName docker = new VolumeName("docker");
+    ClusterState state = store.state().orElseThrow();
+    Ledger ledger = state.ledger();
+    for (LedgerEntry entry :
+        List.of(
+            new LedgerEntry.VolumePending(docker, List.of()),
+            new LedgerEntry.VolumeCreated(docker, new VolumeId("id")))) {
+      ledger =
+          assertInstanceOf(LedgerWriter.Outcome.Written.class, LedgerWriter.write(ledger, entry))
+              .ledger();
+    }
+    OperationTask task =
+        new OperationTask.RecoverCluster(
+            List.of(new NodeName("pi1")), new TreeSet<>(Set.of(new NodeName("pi2"))));
+    Ledger recovered = ledger.with(Operations.NONE.withStarted(task, "ann", 1));
+
+    assertEquals(List.of(1), replicasAfterJoin(state.with(ledger)));
+    assertEquals(List.of(3), replicasAfterJoin(state.with(recovered)));
+  }
+
+  private List<Integer> replicasAfterJoin(ClusterState state) {
+    return proposal(pi4, state).state().spec().storage().volumes().values().stream()
+        .map(VolumeSpec::replicas)
+        .toList();
   }
 
   private void applySpec(String yaml) {

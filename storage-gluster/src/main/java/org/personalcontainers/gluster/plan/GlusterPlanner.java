@@ -1,5 +1,6 @@
 package org.personalcontainers.gluster.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -31,13 +32,15 @@ public final class GlusterPlanner implements ResourcePlanner {
     new PeeringPlanner(input, pool, builder).plan();
     List<VolumeContext> contexts =
         volumes.stream().map(volume -> new VolumeContext(input, pool, volume)).toList();
+    List<VolumeContext> available = new ArrayList<>();
     for (VolumeContext context : contexts) {
       if (!recovery.plan(context)) {
         planVolume(context, builder);
+        available.add(context);
       }
       new MountPlanner(input, builder).plan(context);
     }
-    new BrickOperationPlanner(input, pool, builder).plan(contexts);
+    new BrickOperationPlanner(input, pool, builder).plan(available);
     contexts.forEach(context -> heal(context, builder));
   }
 
