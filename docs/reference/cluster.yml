@@ -100,6 +100,10 @@ networks:
     # Type: mapping from names to IP addresses. Default: none.
     addresses: {pihole1: 192.168.1.53, pihole2: 192.168.1.54}
 
+    # Macvlan only: the config-only network that holds each node's range. pcctl cluster adopt sets it.
+    # Type: network name. Default: the network's name followed by -range.
+    config: lan-range
+
 # Restricts the internal ports (swarm, GlusterFS, Personal Containers) with a separate nftables
 # table. With false, anyone who can reach a node can access its volumes, so disable the firewall
 # only on a trusted network.

@@ -200,7 +200,7 @@ final class Agent implements AutoCloseable {
             paths,
             node,
             poller,
-            hostFacts::collectForJoin,
+            () -> hostFacts.collectForJoin(gluster::splitBrainVolumes),
             revokedKeys::keys,
             manager,
             log,

@@ -190,8 +190,12 @@ final class GlusterPoolStepExecutor {
       return name.equals(node);
     }
     GlusterPeer peer = pool.peers().get(brick.host());
-    return peer != null && peer.hostname().equals(name.value());
-  }
+    return peer != null && isNamed(peer, name); }
+
+/** An adopted pool can know a node by its address or its full domain name. */
+private boolean isNamed(GlusterPeer peer, NodeName name) {
+ return NodeName.withoutDomain(peer.hostname()).equals(name.value()) || host.status().ifKnown().map(status -> status.hosts().get(name)).filter(address -> address.value().equals(peer.hostname())).isPresent();
+}
 
   private StepResult createOnEmptyBricks(StorageStep.CreateVolume step) {
     return ifLocalBricksMatch(
@@ -391,8 +395,7 @@ final class GlusterPoolStepExecutor {
     if (peer == null) {
       return StepResults.done();
     }
-    return peer.hostname().equals(step.peer().value())
-        ? StepResults.from(gluster.detach(step.peer()))
+    return isNamed(peer, step.peer()) ? StepResults.from(gluster.detach(step.peer()))
         : StepResults.stale("Gluster peer " + step.expected() + " is named " + peer.hostname());
   }
 

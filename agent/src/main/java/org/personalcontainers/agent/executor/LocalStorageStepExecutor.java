@@ -1,5 +1,9 @@
 package org.personalcontainers.agent.executor;
 
+import java.util.Optional;
+import org.personalcontainers.core.port.DaemonResult;
+import java.util.function.Supplier;
+
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -164,7 +168,19 @@ final class LocalStorageStepExecutor {
         host.switchMount(step.volume(), step.mountPoint(), step.directory(), step.servers()));
   }
 
-  StepResult createDirectories(StorageStep.CreateDirectories step) {
+  StepResult adoptMount(StorageStep.AdoptMount step) {
+ return ifAdoptionIs(MountStatus.Adoption.UNMANAGED, step.mountPoint(), () -> host.mount(step.volume(), step.mountPoint(), new MountStatus.Source.Volume(step.volume()), step.servers()));
+}
+
+StepResult completeAdoption(StorageStep.CompleteAdoption step) {
+ return ifAdoptionIs(MountStatus.Adoption.UNIT_INSTALLED, step.mountPoint(), () -> host.completeAdoption(step.volume(), step.mountPoint()));
+}
+
+private StepResult ifAdoptionIs(MountStatus.Adoption expected, HostPath mountPoint, Supplier<DaemonResult> action) {
+ return StepResults.ifKnown(host.mounts(), mounts -> Optional.ofNullable(mounts.get(mountPoint)).flatMap(MountStatus::adoption).equals(Optional.of(expected)) ? StepResults.from(action.get()) : StepResults.done());
+}
+
+StepResult createDirectories(StorageStep.CreateDirectories step) {
     return StepResults.ifKnown(
         host.mounts(), mounts -> createDirectories(step, mounts.get(step.mountPoint())));
   }

@@ -66,9 +66,9 @@ public final class StepExecutor {
       case StorageStep.CompleteHandshake handshake -> localStorage.completeHandshake(handshake);
       case StorageStep.StartBrick start -> localStorage.startBrick(start);
       case StorageStep.CreateBrick create -> localStorage.createBrick(create);
-      case StorageStep.MountVolume mount -> localStorage.mountVolume(mount);
       case StorageStep.UnmountDirectory unmount -> localStorage.unmountDirectory(unmount);
       case StorageStep.SwitchMount change -> localStorage.switchMount(change);
+      case StorageStep.MountVolume mount -> localStorage.mountVolume(mount); case StorageStep.AdoptMount adopt -> localStorage.adoptMount(adopt); case StorageStep.CompleteAdoption complete -> localStorage.completeAdoption(complete);
       case StorageStep.CreateDirectories create -> localStorage.createDirectories(create);
     };
   }

@@ -361,7 +361,9 @@ public final class LinuxHost implements HostSystem {
     return attempt(() -> mounts.mount(unit));
   }
 
-  @Override
+  @Override public DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) { return apply(() -> mounts.completeAdoption(volume, mountPoint)); }
+
+@Override
   public DaemonResult createStandardDirectories(HostPath mountPoint, VolumeSpec.Layout tree) {
     return switch (tree) {
       case STANDARD -> attempt(() -> mounts.createStandardDirectories(mountPoint));

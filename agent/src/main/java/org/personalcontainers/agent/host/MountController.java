@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.host;
 
+import org.personalcontainers.core.spec.VolumeName;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +40,7 @@ final class MountController {
   private final GlusterFuseClient client;
   private final StaleMountContainerRestarter restarter;
   private final DeferredDaemonReload reload;
+private final MountAdopter adopter;
 
   MountController(NodeFileSystem files, CommandRunner runner) {
     this(files, runner, new DockerContainerClient(files.resolve("/run/docker.sock")));
@@ -51,6 +54,7 @@ final class MountController {
     this.client = new GlusterFuseClient(files);
     this.restarter = new StaleMountContainerRestarter(files, runner, containers);
     this.reload = new DeferredDaemonReload(systemd);
+this.adopter = new MountAdopter(files, runner);
   }
 
   /** Returns the mounts at the managed mount points, and all other mounted Gluster volumes. */
@@ -60,13 +64,18 @@ final class MountController {
     for (HostPath mountPoint : mountPoints(table)) {
       Optional<MountStatus.Source> source = table.at(mountPoint);
       if (source.isPresent()) {
-        mounts.put(mountPoint, probe(mountPoint, source.get()));
+        mounts.put(mountPoint, probe(mountPoint, source.get()).withAdoption(adoption(mountPoint, source.get())));
       }
     }
     return mounts;
   }
 
-  private MountStatus probe(HostPath mountPoint, MountStatus.Source source) throws IOException {
+  private Optional<MountStatus.Adoption> adoption(HostPath mountPoint, MountStatus.Source source) throws IOException {
+ if (source instanceof MountStatus.Source.Volume && managedUnitText(MountUnit.name(mountPoint)).isEmpty()) { return Optional.of(MountStatus.Adoption.UNMANAGED); }
+ return Optional.of(MountStatus.Adoption.UNIT_INSTALLED).filter(_ -> adopter.isIncomplete(mountPoint));
+}
+
+private MountStatus probe(HostPath mountPoint, MountStatus.Source source) throws IOException {
     MountStatus mount = tree.observe(mountPoint, source);
     return mount.health() == MountStatus.Health.DISCONNECTED && !client.isRunning(mountPoint)
         ? new MountStatus(source, MountStatus.Health.DEAD, mount.tree())
@@ -160,8 +169,13 @@ final class MountController {
       return new DaemonResult.Rejected(
           describe(existing.get()) + " is already mounted at " + unit.mountPoint());
     }
-    installUnit(unit);
-    // A running client is never replaced: it can recover, and containers would keep using it.
+    if (adoption(unit.mountPoint(), unit.source()).equals(Optional.of(MountStatus.Adoption.UNMANAGED))) {
+ adopter.begin(unit.mountPoint());
+ installUnit(unit);
+ adopter.disableFstabEntry(unit.mountPoint());
+ systemd.daemonReload();
+} else { installUnit(unit); }
+// A running client is never replaced: it can recover, and containers would keep using it.
     return switch (probe(unit.mountPoint(), unit.source()).health()) {
       case RESPONSIVE -> new DaemonResult.Done();
       case SLOW, DISCONNECTED ->
@@ -261,7 +275,8 @@ final class MountController {
   }
 
   private DaemonResult verifyMounted(MountUnit unit) throws IOException {
-    restarter.invalidate(unit.mountPoint());
+    adopter.forget(unit.mountPoint());
+restarter.invalidate(unit.mountPoint());
     if (isResponsive(unit)) {
       restarter.restartStale(unit.mountPoint(), table());
       return new DaemonResult.Done();
@@ -280,7 +295,7 @@ final class MountController {
     MountTable table = table();
     List<HostPath> mountPoints = managedMountPoints();
     mountPoints.stream()
-        .filter(mountPoint -> !tree.isHung(mountPoint))
+        .filter(mountPoint -> !tree.isHung(mountPoint) && !adopter.isIncomplete(mountPoint))
         .forEach(mountPoint -> restarter.restartStale(mountPoint, table));
     if (!mountPoints.isEmpty()) {
       reload.reloadIfQuiet();
@@ -326,4 +341,6 @@ final class MountController {
       case MountStatus.Source.Other(var description) -> description;
     };
   }
+
+void completeAdoption(VolumeName volume, HostPath mountPoint) throws IOException { adopter.complete(volume, mountPoint); }
 }

@@ -141,15 +141,15 @@ record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> 
         : Optional.empty();
   }
 
-  String name() {
-    return escaped() + ".mount";
-  }
+  String name() { return name(mountPoint); }
+
+static String name(HostPath mountPoint) { return escaped(mountPoint) + ".mount"; }
 
   /**
    * Escapes the mount point like systemd-escape --path. A mount unit must be named after its mount
    * point.
    */
-  private String escaped() {
+  private static String escaped(HostPath mountPoint) {
     StringBuilder name = new StringBuilder();
     for (byte next : mountPoint.value().substring(1).getBytes(StandardCharsets.UTF_8)) {
       name.append(escaped((char) (next & 0xff), name.isEmpty()));
@@ -219,7 +219,7 @@ record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> 
   }
 
   String dockerDropIn() {
-    return "docker.service.d/personal-containers-" + escaped() + ".conf";
+    return "docker.service.d/personal-containers-" + escaped(mountPoint) + ".conf";
   }
 
   /**

@@ -86,7 +86,12 @@ final class SystemdClient {
     return runner.run(timeout, List.of("systemctl", "restart", unit));
   }
 
-  String properties(String unit, List<String> names) throws IOException {
+  /** Restarts a running unit, but not the units that require it, such as a mount in /etc/fstab. */
+CommandRunner.Result restartAlone(Duration timeout, String unit) {
+ return runner.run(timeout, List.of("systemctl", "restart", "--job-mode=ignore-dependencies", unit));
+}
+
+String properties(String unit, List<String> names) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("show", unit));
     names.forEach(name -> arguments.addAll(List.of("-p", name)));
     return systemctl(arguments);

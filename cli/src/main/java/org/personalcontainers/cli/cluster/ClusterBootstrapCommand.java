@@ -35,8 +35,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Implements {@code pcctl cluster bootstrap}, which is run once, on one node, to create the
- * cluster.
+ * Implements {@code pcctl cluster bootstrap} and {@code pcctl cluster adopt}. One of them is run once, on one node, to create the cluster.
  */
 final class ClusterBootstrapCommand implements CliCommand {
   private static final String FILE = "--file";
@@ -46,23 +45,43 @@ final class ClusterBootstrapCommand implements CliCommand {
       "the cluster already exists, so the join key limits (--open, --ttl, --uses) were not"
           + " changed\n"
           + "To list keys, run: pcctl cluster key ls";
-  private static final String INTERRUPT_MESSAGE =
-      "The bootstrap is not complete and does not continue in the background.\n"
-          + "To resume it, run the same command again: pcctl cluster bootstrap";
+  
+private final boolean adopt;
+
+private ClusterBootstrapCommand(boolean adopt) { this.adopt = adopt; }
+
+static CliCommand bootstrap() { return new ClusterBootstrapCommand(false); }
+
+static CliCommand adopt() { return new ClusterBootstrapCommand(true); }
 
   @Override
   public String name() {
-    return "bootstrap";
+    return adopt ? "adopt" : "bootstrap";
   }
 
   @Override
   public String summary() {
-    return "Create a cluster from this node and all pending nodes";
+    return adopt ? "Create a cluster from an existing swarm and its Gluster volumes" : "Create a cluster from this node and all pending nodes";
   }
 
   @Override
   public CommandSpec spec() {
-    return HelpPage.of(
+    return (adopt ? adoptHelp() : bootstrapHelp())
+        .addOption(
+            CliOptions.value("FILE", "Use this cluster.yml instead of the defaults", "-f", FILE))
+        .addOption(JoinKeyOptions.open())
+        .addOption(JoinKeyOptions.ttl())
+        .addOption(JoinKeyOptions.uses())
+        .addOption(CliOptions.yes())
+        .addOption(CliOptions.dryRun())
+        .addOption(CliOptions.noWait())
+        .addOption(CliOptions.flag("Continue even if a host check fails", SKIP_CHECKS))
+        .addOption(
+            CliOptions.value("FILE", "Write a timing trace for https://ui.perfetto.dev", TRACE))
+        .addOption(OutputFormat.option());
+  }
+
+  private CommandSpec bootstrapHelp() { return HelpPage.of(
             this,
             "pcctl cluster bootstrap [--file FILE] [--yes] [OPTIONS]",
             List.of(
@@ -79,22 +98,19 @@ final class ClusterBootstrapCommand implements CliCommand {
                 "pcctl cluster bootstrap",
                 "pcctl cluster bootstrap --file cluster.yml --yes",
                 "pcctl cluster bootstrap --uses 1 --ttl 7d",
-                "pcctl cluster bootstrap --dry-run"))
-        .addOption(
-            CliOptions.value("FILE", "Use this cluster.yml instead of the defaults", "-f", FILE))
-        .addOption(JoinKeyOptions.open())
-        .addOption(JoinKeyOptions.ttl())
-        .addOption(JoinKeyOptions.uses())
-        .addOption(CliOptions.yes())
-        .addOption(CliOptions.dryRun())
-        .addOption(CliOptions.noWait())
-        .addOption(CliOptions.flag("Continue even if a host check fails", SKIP_CHECKS))
-        .addOption(
-            CliOptions.value("FILE", "Write a timing trace for https://ui.perfetto.dev", TRACE))
-        .addOption(OutputFormat.option());
-  }
+                "pcctl cluster bootstrap --dry-run")); }
 
-  @Override
+private CommandSpec adoptHelp() {
+ return HelpPage.of(this, "pcctl cluster adopt [--file FILE] [--yes] [OPTIONS]",
+  List.of("Install the packages and join.yml on every node of the swarm, then run this on a swarm manager.",
+   "It shows the cluster.yml that describes the nodes, networks and volumes, and the plan, then asks for confirmation.",
+   "",
+   "No container is restarted and no data is moved. Changes that need a restart wait for an approval.",
+   "Existing services keep running and stay unmanaged."),
+  List.of("pcctl cluster adopt --dry-run", "pcctl cluster adopt", "pcctl cluster adopt --dry-run --output json | jq -r .yaml > cluster.yml", "pcctl cluster adopt --file cluster.yml --yes"));
+}
+
+@Override
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
     Request request = parseRequest(args, console);
@@ -146,7 +162,7 @@ final class ClusterBootstrapCommand implements CliCommand {
   /**
    * Handles a repeated command after an interrupt: it creates no new cluster and resumes watching.
    */
-  private static ExitCode resume(
+  private ExitCode resume(
       ClusterInfo cluster,
       Request request,
       TraceRecorder trace,
@@ -206,9 +222,9 @@ final class ClusterBootstrapCommand implements CliCommand {
         || yaml.equals(Optional.of(manager.send(ApiEndpoints.GET_SPEC).yaml()));
   }
 
-  private static void rejectBootstrap(String reason, String hint) {
+  private void rejectBootstrap(String reason, String hint) {
     throw CliException.failed(
-        "cannot bootstrap on this node: " + reason + "\nTo manage that cluster, run pcctl " + hint);
+        "cannot " + name() + " on this node: " + reason + "\nTo manage that cluster, run pcctl " + hint);
   }
 
   private static Request parseRequest(ParseResult args, CliConsole console) {
@@ -222,7 +238,7 @@ final class ClusterBootstrapCommand implements CliCommand {
     return Optional.<String>ofNullable(args.matchedOptionValue(option, null));
   }
 
-  private static ExitCode previewAndBootstrap(
+  private ExitCode previewAndBootstrap(
       ApiClient manager,
       Request request,
       TraceRecorder trace,
@@ -233,7 +249,7 @@ final class ClusterBootstrapCommand implements CliCommand {
         trace.record(
             "dry run", () -> UnreachableRetry.call(console, () -> sendDryRun(manager, request)));
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
-    List<TextTable> tables = BootstrapTables.tables(preview);
+    List<TextTable> tables = adopt ? BootstrapTables.adoption(preview) : BootstrapTables.tables(preview);
     if (dryRun || format == OutputFormat.TABLE) {
       new ResponseOutput<>(JsonCodec.large(Preview.class), preview, tables)
           .print(console.out(), format);
@@ -245,7 +261,7 @@ final class ClusterBootstrapCommand implements CliCommand {
     if (dryRun) {
       return ExitCode.SUCCESS;
     }
-    String question = "Create cluster " + preview.plan().cluster() + "?";
+    String question = (adopt ? "Adopt these nodes as cluster " : "Create cluster ") + preview.plan().cluster() + "?";
     return switch (ConfirmationPrompt.confirm(question, args, console)) {
       case NO -> ExitCode.FAILURE;
       case YES -> bootstrapAndWatch(manager, preview, trace, args, console);
@@ -267,12 +283,12 @@ final class ClusterBootstrapCommand implements CliCommand {
     }
   }
 
-  private static Preview sendDryRun(ApiClient manager, Request request) {
-    return manager.send(ApiEndpoints.PLAN_BOOTSTRAP.call(request));
+  private Preview sendDryRun(ApiClient manager, Request request) {
+    return manager.send((adopt ? ApiEndpoints.PLAN_ADOPTION : ApiEndpoints.PLAN_BOOTSTRAP).call(request));
   }
 
   /** Bootstraps with exactly the spec that the user confirmed. */
-  private static ExitCode bootstrapAndWatch(
+  private ExitCode bootstrapAndWatch(
       ApiClient manager,
       Preview preview,
       TraceRecorder trace,
@@ -288,10 +304,11 @@ final class ClusterBootstrapCommand implements CliCommand {
    * A claimed node can become unreachable. If the user interrupts at that point, nothing continues
    * in the background.
    */
-  private static Result bootstrapWithRetry(
+  private Result bootstrapWithRetry(
       ApiClient manager, Request request, ParseResult args, CliConsole console) {
     ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.of(args));
-    try (InterruptNotice _ = new InterruptNotice(progress, INTERRUPT_MESSAGE)) {
+    String notice = "The %s is not complete and does not continue in the background.\nTo resume it, run the same command again: pcctl cluster %s".formatted(adopt ? "adoption" : "bootstrap", name());
+try (InterruptNotice _ = new InterruptNotice(progress, notice)) {
       return UnreachableRetry.call(
           console, () -> attemptBootstrap(manager, request, args, console));
     }
@@ -301,7 +318,7 @@ final class ClusterBootstrapCommand implements CliCommand {
    * Checks for an existing cluster before each attempt. A restarted manager has to load its state
    * first, and another operator may have bootstrapped in the meantime.
    */
-  private static Result attemptBootstrap(
+  private Result attemptBootstrap(
       ApiClient manager, Request request, ParseResult args, CliConsole console) {
     Optional<ClusterInfo> existing = findCluster(manager);
     existing.ifPresent(cluster -> reportExisting(cluster, request, manager, args, console));
@@ -313,8 +330,8 @@ final class ClusterBootstrapCommand implements CliCommand {
     return result;
   }
 
-  private static Result sendBootstrap(ApiClient manager, Request request) {
-    return manager.send(ApiEndpoints.BOOTSTRAP.call(request));
+  private Result sendBootstrap(ApiClient manager, Request request) {
+    return manager.send((adopt ? ApiEndpoints.ADOPT : ApiEndpoints.BOOTSTRAP).call(request));
   }
 
   private static ExitCode watchResult(

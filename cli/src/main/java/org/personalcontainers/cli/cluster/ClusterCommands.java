@@ -19,7 +19,7 @@ public final class ClusterCommands implements CommandGroup {
   @Override
   public List<CliCommand> commands() {
     return List.of(
-        new ClusterBootstrapCommand(),
+        ClusterBootstrapCommand.bootstrap(), ClusterBootstrapCommand.adopt(),
         new ClusterKeyCommand(),
         new ClusterShowCommand(),
         new ClusterEditCommand(),

@@ -1,5 +1,7 @@
 package org.personalcontainers.cli.node;
 
+import org.personalcontainers.core.ledger.BrickLocation;
+
 import static org.personalcontainers.cli.output.StateLabels.describe;
 
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ final class NodeFactRows {
             "bricks",
             describe(
                 facts.bricks(),
-                all -> join(all, brick -> brick.volume() + " brick." + brick.number()))));
+                all -> join(all, brick -> brick.volume() + (brick.number() == BrickLocation.ADOPTED ? " (created by hand)" : " brick." + brick.number())))));
     rows.add(
         List.of(
             "mounts",

@@ -76,6 +76,18 @@ public final class ApiEndpoints {
           .routing(Routing.SOCKET)
           .body(BootstrapMessages.Request.class)
           .returns(BootstrapMessages.Result.class);
+public static final ApiEndpoint<BootstrapMessages.Request, BootstrapMessages.Preview> PLAN_ADOPTION =
+ declare("POST", "/v1/adoption/plan", "Preview the adoption of an existing swarm and its volumes; derives cluster.yml if the request has none")
+ .role(ADMIN).routing(Routing.SOCKET).body(BootstrapMessages.Request.class).returns(BootstrapMessages.Preview.class);
+  public static final ApiEndpoint<BootstrapMessages.Request, BootstrapMessages.Result> ADOPT =
+      declare(
+              "POST",
+              "/v1/adoption",
+              "Create a cluster from an existing swarm and its volumes; after a 503, repeat the request to resume")
+          .role(ADMIN)
+          .routing(Routing.SOCKET)
+          .body(BootstrapMessages.Request.class)
+          .returns(BootstrapMessages.Result.class);
   public static final ApiEndpoint<NoBody, ClusterInfo> GET_CLUSTER =
       declare("GET", "/v1/cluster", "Get the cluster's identity and leader")
           .role(VIEWER)

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.doctor;
 
+import org.personalcontainers.core.ledger.BrickLocation;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,10 @@ import org.personalcontainers.core.status.SwarmStatus;
  */
 public record HostChecks(
     NodeStatus status, HostFacts facts, DiagnosticRequest expected, boolean member) {
-  private static final int OLDEST_DOCKER = 25;
+  /** The checks that report what an adoption takes over. */
+public static final Set<String> LEFTOVER_CHECKS = Set.of("leftover-swarm", "leftover-gluster");
+
+private static final int OLDEST_DOCKER = 25;
 
   /** From the issue trackers: moby 50129, 51341 and 51614. */
   private static final Map<String, String> DOCKER_PROBLEMS =
@@ -270,7 +275,7 @@ public record HostChecks(
     return status.host().ifKnown().filter(host -> !host.hosts().isEmpty()).isPresent()
         || status.bricks().ifKnown().stream()
             .flatMap(roots -> roots.values().stream())
-            .anyMatch(root -> !root.markers().isEmpty());
+            .anyMatch(root -> !root.markers().tailMap(BrickLocation.ADOPTED + 1).isEmpty());
   }
 
   private DiagnosticResult lostIdentity() {
@@ -294,7 +299,7 @@ public record HostChecks(
             swarm instanceof SwarmMembership.Member
                 ? check.failed(
                     "Docker already belongs to a swarm.",
-                    "Leaving it stops its containers on this node. On its last manager, it also deletes all services, secrets and configs. If none of them are needed, run: sudo docker swarm leave --force")
+                    "To keep the swarm and its services, run: pcctl cluster adopt\n" + "Leaving it stops its containers on this node. On its last manager, it also deletes all services, secrets and configs. If none of them are needed, run: sudo docker swarm leave --force")
                 : check.passed("Docker does not belong to a swarm."));
   }
 
@@ -313,6 +318,6 @@ public record HostChecks(
             "GlusterFS is already configured: "
                 + String.join(", ", found)
                 + ". This can keep the node out of the cluster's pool.",
-            "If no machine uses them, remove them with gluster volume delete and gluster peer detach. This deletes the volume on all peers; only the files in its brick directories remain.");
+            "To keep them, run: pcctl cluster adopt\n" + "If no machine uses them, remove them with gluster volume delete and gluster peer detach. This deletes the volume on all peers; only the files in its brick directories remain.");
   }
 }

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.ledger;
 
+import java.util.List;
+
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Optional;
@@ -389,4 +391,9 @@ public record Ledger(
         storageTls,
         lost);
   }
+
+/** Returns the bricks that were created by hand and are still part of a volume. */
+public List<BrickLocation> adoptedBricks() {
+ return volumes.values().stream().flatMap(volume -> volume instanceof VolumeRecord.Created created ? created.bricks().stream() : Stream.empty()).filter(brick -> brick.adoptedPath().isPresent()).toList();
+}
 }

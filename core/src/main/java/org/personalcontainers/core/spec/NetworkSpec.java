@@ -19,6 +19,7 @@ public sealed interface NetworkSpec {
    * A network that gives containers their own LAN addresses. Each node gets a range of the pool.
    *
    * @param addresses fixed addresses outside the pool, which containers assign to themselves
+   * @param config the config-only network on each node; NAME-range if empty
    */
   record Macvlan(
       NetworkName name,
@@ -26,8 +27,9 @@ public sealed interface NetworkSpec {
       IpAddress gateway,
       InterfaceName parent,
       Subnet pool,
-      @StoredDefault("{}") SortedMap<SettingName, IpAddress> addresses)
-      implements NetworkSpec {
+      @StoredDefault("{}") SortedMap<SettingName, IpAddress> addresses, Optional<NetworkName> config) implements NetworkSpec {
+public Macvlan(NetworkName name, Subnet subnet, IpAddress gateway, InterfaceName parent, Subnet pool, SortedMap<SettingName, IpAddress> addresses) { this(name, subnet, gateway, parent, pool, addresses, Optional.empty()); }
+
     public Macvlan {
       addresses = SortedCopies.copy(addresses);
     }

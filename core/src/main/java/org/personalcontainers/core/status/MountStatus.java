@@ -1,10 +1,28 @@
 package org.personalcontainers.core.status;
 
+import java.util.Optional;
+
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 
-/** The state of a mount point. If a mount point has no entry, nothing is mounted there. */
-public record MountStatus(Source source, Health health, Tree tree) {
+/**
+ * The state of a mount point. If a mount point has no entry, nothing is mounted there.
+ *
+ * @param adoption empty unless this is a volume that was mounted by hand
+ */
+public record MountStatus(Source source, Health health, Tree tree, Optional<Adoption> adoption) {
+public MountStatus(Source source, Health health, Tree tree) { this(source, health, tree, Optional.empty()); }
+
+public MountStatus withAdoption(Optional<Adoption> value) { return new MountStatus(source, health, tree, value); }
+
+/** How far a volume that was mounted by hand has been taken over. */
+public enum Adoption {
+ /** The agent has no mount unit for it. */
+ UNMANAGED,
+ /** The agent's unit applies from the next boot. The mount and the brick have their old options. */
+ UNIT_INSTALLED
+}
+
   /** The mounted file system. */
   public sealed interface Source {
     record Volume(VolumeName name) implements Source {}

@@ -212,8 +212,14 @@ public sealed interface HostStep extends NodeStep {
 
   /**
    * Sets the GID of the docker group. Files in a shared volume identify their group only by number.
-   */
-  record SetDockerGid(NodeName node, GroupId gid) implements HostStep {
+ *
+ * @param inUse the present GID, if containers from before an adoption may use it to reach Docker
+ */
+record SetDockerGid(NodeName node, GroupId gid, Optional<GroupId> inUse) implements HostStep {
+public SetDockerGid(NodeName node, GroupId gid) { this(node, gid, Optional.empty()); }
+
+@Override public Impact impact() { return inUse.isPresent() ? Impact.DEFERRABLE : Impact.SAFE; }
+
     @Override
     public Set<StepLock> locks() {
       return Set.of(StepLock.of(StepLock.Kind.GROUP));
@@ -221,7 +227,7 @@ public sealed interface HostStep extends NodeStep {
 
     @Override
     public String action() {
-      return "set the GID of group docker to " + gid;
+      return "set the GID of group docker to " + gid + inUse.map(old -> " (processes with GID " + old + " lose access to Docker)").orElse("");
     }
 
     @Override

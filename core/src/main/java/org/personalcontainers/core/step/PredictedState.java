@@ -1,5 +1,9 @@
 package org.personalcontainers.core.step;
 
+import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.spec.HostPath;
+import java.util.Objects;
+
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
@@ -89,7 +93,11 @@ public final class PredictedState {
             status.withHost(status.host().map(host -> change.apply(host.toBuilder()).build())));
   }
 
-  /** Returns the swarm as the given swarm manager reports it. */
+  void updateMount(NodeName node, HostPath mountPoint, UnaryOperator<MountStatus> change) {
+ update(node, status -> status.withMounts(status.mounts().map(all -> SortedCopies.with(all, mountPoint, change.apply(Objects.requireNonNull(all.get(mountPoint)))))));
+}
+
+/** Returns the swarm as the given swarm manager reports it. */
   SwarmStatus swarm(NodeName manager) {
     return status(manager).cluster().ifKnown().orElseThrow();
   }

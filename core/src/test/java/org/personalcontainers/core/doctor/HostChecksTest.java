@@ -85,7 +85,7 @@ class HostChecksTest {
                 tuned
                     ? MachineStatus.ClockSync.SYNCHRONIZED
                     : MachineStatus.ClockSync.UNSYNCHRONIZED),
-            Optional.of(gluster));
+            Optional.of(gluster), Optional.empty());
     return new HostChecks(node, facts, DiagnosticRequest.withoutSpec(node), member)
         .evaluate().stream().filter(result -> result.remedy().isPresent()).toList();
   }

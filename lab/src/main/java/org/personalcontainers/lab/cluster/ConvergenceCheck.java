@@ -1,5 +1,7 @@
 package org.personalcontainers.lab.cluster;
 
+import org.personalcontainers.core.spec.NetworkName;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -82,7 +84,7 @@ final class ConvergenceCheck {
       case NetworkSpec.Overlay overlay -> check(first, name, "overlay swarm");
       case NetworkSpec.Macvlan macvlan -> {
         check(first, name, "macvlan swarm");
-        checkRanges(name + "-range");
+        checkRanges(macvlan.config().map(NetworkName::value).orElse(name + "-range"));
       }
     }
   }

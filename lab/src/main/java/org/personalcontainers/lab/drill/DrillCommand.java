@@ -62,7 +62,7 @@ public final class DrillCommand implements Callable<Integer> {
   /** These run only when they are named explicitly. */
   private static final List<Drill> LONG_DRILLS =
       List.of(
-          new BusyHealDrill(),
+          new AdoptDrill(), new BusyHealDrill(),
           new BusyHourDrill(),
           new DeleteVolumeDrill(),
           new HealthyLoadDrill(),

@@ -21,13 +21,13 @@ public record BootstrapEndpoints(
   public ApiRouter router() {
     return new ApiRouter(
         List.of(
-            ApiRoute.of(ApiEndpoints.PLAN_BOOTSTRAP, this::plan),
-            ApiRoute.of(ApiEndpoints.BOOTSTRAP, this::bootstrap)));
+            ApiRoute.of(ApiEndpoints.PLAN_BOOTSTRAP, (_, body) -> toPreview(bootstrapper.dryRun(body.yaml()))),
+ApiRoute.of(ApiEndpoints.BOOTSTRAP, (request, body) -> create(request, body, false)),
+ApiRoute.of(ApiEndpoints.PLAN_ADOPTION, (_, body) -> toPreview(bootstrapper.dryRunAdoption(body.yaml()))),
+ApiRoute.of(ApiEndpoints.ADOPT, (request, body) -> create(request, body, true))));
   }
 
-  private BootstrapMessages.Preview plan(ApiRequest apiRequest, BootstrapMessages.Request body)
-      throws InterruptedException {
-    return switch (bootstrapper.dryRun(body.yaml())) {
+  private BootstrapMessages.Preview toPreview(Bootstrapper.DryRunResult result) { return switch (result) {
       case Bootstrapper.DryRunResult.Ready(
               String yaml,
               PlanningInput input,
@@ -38,17 +38,17 @@ public record BootstrapEndpoints(
     };
   }
 
-  private BootstrapMessages.Result bootstrap(ApiRequest apiRequest, BootstrapMessages.Request body)
+  private BootstrapMessages.Result create(ApiRequest apiRequest, BootstrapMessages.Request body, boolean adopt)
       throws InterruptedException {
     boolean resumed = bootstrapper.hasCluster();
-    return switch (bootstrapper.bootstrap(body)) {
+    return switch (adopt ? bootstrapper.adopt(body) : bootstrapper.bootstrap(body)) {
       case Bootstrapper.Result.Created(var state) -> {
         if (!resumed) {
           eventLog.record(
               EventType.CLUSTER_BOOTSTRAPPED,
               EventSubject.CLUSTER,
               apiRequest.caller().actor(),
-              "bootstrapped cluster " + state.spec().cluster());
+              (adopt ? "adopted cluster " : "bootstrapped cluster ") + state.spec().cluster());
         }
         yield new BootstrapMessages.Result(
             state.spec().cluster(), state.ledger().cluster(), state.ledger().revision());

@@ -36,24 +36,29 @@ import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.transport.join.JoinCandidate;
 import org.personalcontainers.transport.join.PreBootstrapState;
 
-/** A validated proposal for a new cluster: the available nodes and the spec. */
+/**
+ * A validated proposal for a new cluster: the available nodes and the spec.
+ *
+ * @param adopted the swarm and volumes to keep; empty for a bootstrap
+ */
 record BootstrapProposal(
-    PreBootstrapState report, BootstrapCandidates candidates, ClusterSpec spec, String yaml) {
+    PreBootstrapState report, BootstrapCandidates candidates, ClusterSpec spec, String yaml, Optional<HandBuiltCluster> adopted) {
   /** The records of this many nodes fit into one commit. */
   private static final int MAX_NODES = 50;
 
   /**
    * Builds a draft from the local agent's pending nodes. Without a cluster.yml, the spec is derived
-   * from join.yml.
+   * from join.yml, or from the nodes for an adoption.
    *
    * @throws BootstrapException if the cluster cannot be bootstrapped
    */
-  static BootstrapProposal of(LocalAgentClient agent, Optional<String> yaml) {
+  static BootstrapProposal of(LocalAgentClient agent, Optional<String> yaml, boolean adopt) {
     try {
       PreBootstrapState report = agent.candidates();
       BootstrapCandidates candidates = BootstrapCandidates.of(report);
-      String text = yaml.isPresent() ? yaml.get() : candidates.yaml();
-      return new BootstrapProposal(report, candidates, spec(text), text).validate();
+      Optional<HandBuiltCluster> adopted = adopt ? Optional.of(HandBuiltCluster.observe(candidates)) : Optional.empty();
+String text = yaml.or(() -> adopted.map(cluster -> new AdoptedSpecBuilder(cluster).yaml(spec(candidates.yaml())))).orElseGet(candidates::yaml);
+return new BootstrapProposal(report, candidates, spec(text), text, adopted).validate();
     } catch (IOException e) {
       throw BootstrapException.agentUnreachable(e);
     } catch (InvalidValueException invalid) {
@@ -117,8 +122,7 @@ record BootstrapProposal(
           "bootstrap with the managers only; the other nodes then join automatically");
     }
     spec.nodes().keySet().forEach(candidates::require);
-    checkAddresses();
-    return this;
+    checkAddresses(); adopted.ifPresent(cluster -> new AdoptionCheck(cluster, spec).run()); return this;
   }
 
   /** A member sends no more join requests, so it can be reached only at its address in the spec. */
@@ -174,7 +178,8 @@ record BootstrapProposal(
                 .evaluate());
       }
     }
-    return results;
+    adopted.ifPresent(cluster -> results.removeIf(result -> HostChecks.LEFTOVER_CHECKS.contains(result.check()) && result.node().filter(cluster.members()::containsKey).isPresent()));
+return results;
   }
 
   /** Returns the observations that the nodes sent with their join requests. */
@@ -191,6 +196,7 @@ record BootstrapProposal(
    * the swarm manager. If that node is already in a swarm, the planner chooses another.
    */
   Ledger ledger(ClusterId id) {
+    if (adopted.isPresent()) { return adopted.get().ledger(id, spec); }
     Ledger empty = Ledger.empty(id).with(StorageTlsRecord.of(spec.storage().tls().orElse(false)));
     boolean isOutsideSwarm =
         parseObservation(candidates.require(candidates.self()).observation())
@@ -200,7 +206,7 @@ record BootstrapProposal(
     return isOutsideSwarm ? empty.withSwarmPendingOn(candidates.self()) : empty;
   }
 
-  private static Observation parseObservation(Optional<String> reported) {
+  static Observation parseObservation(Optional<String> reported) {
     try {
       return reported
           .map(json -> AgentProtocol.readObservation(json.getBytes(StandardCharsets.UTF_8)))

@@ -130,9 +130,12 @@ public final class Bootstrapper {
   }
 
   /** Validates a bootstrap without changing anything. */
-  public synchronized DryRunResult dryRun(Optional<String> yaml) {
-    try {
-      BootstrapProposal draft = draft(yaml);
+  public DryRunResult dryRun(Optional<String> yaml) { return dryRun(yaml, false); }
+
+/** Validates an adoption without changing anything. */
+public DryRunResult dryRunAdoption(Optional<String> yaml) { return dryRun(yaml, true); }
+
+private synchronized DryRunResult dryRun(Optional<String> yaml, boolean adopt) { try { BootstrapProposal draft = draft(yaml, adopt);
       String fullYaml = yaml.isPresent() ? draft.yaml() : ClusterYaml.print(draft.spec());
       ClusterState blank =
           ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
@@ -148,20 +151,23 @@ public final class Bootstrapper {
   }
 
   /** Bootstraps the cluster, or resumes if it already exists. */
-  public synchronized Result bootstrap(BootstrapMessages.Request request)
-      throws InterruptedException {
+  public Result bootstrap(BootstrapMessages.Request request) throws InterruptedException { return createOrResume(request, false); }
+
+/** Like a bootstrap, but keeps the swarm and the volumes that the nodes already have. */
+public Result adopt(BootstrapMessages.Request request) throws InterruptedException { return createOrResume(request, true); }
+
+private synchronized Result createOrResume(BootstrapMessages.Request request, boolean adopt) throws InterruptedException {
     try {
       Optional<ClusterState> existing = store.state();
       return existing.isPresent()
           ? admitAll(existing.get())
-          : create(draft(request.yaml()), request.key().orElse(DEFAULT_KEY_OPTIONS));
+          : create(draft(request.yaml(), adopt), request.key().orElse(DEFAULT_KEY_OPTIONS));
     } catch (BootstrapException e) {
       return e.rejection();
     }
   }
 
-  private BootstrapProposal draft(Optional<String> yaml) {
-    BootstrapProposal draft = BootstrapProposal.of(agent, yaml);
+  private BootstrapProposal draft(Optional<String> yaml, boolean adopt) { BootstrapProposal draft = BootstrapProposal.of(agent, yaml, adopt);
     List<String> unknown = UnknownSettingCheck.find(draft.yaml(), draft.spec().stacks().values());
     if (unknown.isEmpty()) {
       return draft;

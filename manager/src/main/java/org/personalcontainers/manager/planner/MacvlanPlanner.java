@@ -133,7 +133,7 @@ final class MacvlanPlanner implements ResourcePlanner {
   }
 
   static NetworkName configurationName(NetworkSpec.Macvlan macvlan) {
-    return new NetworkName(macvlan.name() + "-range");
+    return macvlan.config().orElseGet(() -> new NetworkName(macvlan.name() + "-range"));
   }
 
   private static SwarmStep creation(NodeName node, MacvlanNodeConfig desired) {

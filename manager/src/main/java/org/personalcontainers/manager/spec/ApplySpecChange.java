@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.spec;
 
+import org.personalcontainers.core.plan.AdoptedBrickCheck;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +75,7 @@ record ApplySpecChange(
    *     uses unknown stack settings
    */
   Proposal.Accepted validatedNextState(ClusterState state) {
-    StorageDriverChangeCheck.check(state.ledger(), state.spec(), yaml)
+    StorageDriverChangeCheck.check(state.ledger(), state.spec(), yaml).or(() -> AdoptedBrickCheck.check(state.ledger(), spec))
         .ifPresent(
             problem -> {
               throw ApiException.unprocessable(

@@ -1,5 +1,7 @@
 package org.personalcontainers.gluster.host;
 
+import java.util.SortedSet;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -215,4 +217,7 @@ public final class GlusterCliAdapter implements GlusterDaemon {
         ? inspector.invalidateAfter(() -> volumes.lookUpPendingFiles(volume))
         : result;
   }
+
+/** Returns the volumes that had files in split-brain when they were last observed. */
+public SortedSet<VolumeName> splitBrainVolumes() { return healCounter().splitBrainVolumes(); }
 }

@@ -1,5 +1,9 @@
 package org.personalcontainers.gluster.host;
 
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import java.util.TreeSet;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -184,4 +188,9 @@ final class HealCounter {
     return output instanceof Fact.Unknown<String>(String reason)
         && GlusterErrors.isLockConflict(reason);
   }
+
+/** Returns the volumes in which the last inspection found split-brain. Runs no command. */
+SortedSet<VolumeName> splitBrainVolumes() {
+ return activities.keySet().stream().filter(volume -> activity(volume).splitBrain() > 0).collect(Collectors.toCollection(TreeSet::new));
+}
 }

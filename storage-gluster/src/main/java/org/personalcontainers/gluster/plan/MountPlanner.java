@@ -57,7 +57,8 @@ final class MountPlanner {
           .map(status -> mount(status, context.spec(), source, servers, blocker))
           .ifPresent(state -> mounted.put(node, state));
     }
-    if (!mounted.containsValue(MountState.READY)) {
+    new AdoptedMountPlanner(context, builder).plan(servers);
+if (!mounted.containsValue(MountState.READY)) {
       chooseTreeCreator(mounted).ifPresent(node -> createTree(node, context.spec()));
     }
   }

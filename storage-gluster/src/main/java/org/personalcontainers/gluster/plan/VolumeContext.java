@@ -1,5 +1,7 @@
 package org.personalcontainers.gluster.plan;
 
+import org.personalcontainers.core.status.HostStatus;
+
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
@@ -187,7 +189,12 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
         && created.bricks().contains(location);
   }
 
-  boolean isCreation(Step step) {
+  /** Returns true until glusterd runs with the cluster's settings on every reachable member. */
+boolean isGlusterdRestartPending() {
+ return pool.members().stream().flatMap(member -> input.status(member).stream()).flatMap(status -> status.host().ifKnown().stream()).anyMatch(host -> host.glusterd() != HostStatus.GlusterdUnit.CONFIGURED);
+}
+
+boolean isCreation(Step step) {
     return step instanceof StorageStep.CreateVolume create && create.volume().equals(spec.name());
   }
 

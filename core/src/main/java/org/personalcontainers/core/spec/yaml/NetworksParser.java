@@ -75,9 +75,10 @@ final class NetworksParser {
           only(Macvlan.class, Macvlan::addresses)
               .andThen(addresses -> addresses.filter(all -> !all.isEmpty())));
 
-  private static final List<String> OVERLAY_ONLY = List.of(ATTACHABLE.name(), ENCRYPTED.name());
+  private static final SpecKey<NetworkName> CONFIG = KEYS.optionalKey("config", ScalarTypes.name("lan-range", NetworkName::new), only(Macvlan.class, Macvlan::config).andThen(config -> config.flatMap(Function.identity())));
+private static final List<String> OVERLAY_ONLY = List.of(ATTACHABLE.name(), ENCRYPTED.name());
   private static final List<String> MACVLAN_ONLY =
-      List.of(GATEWAY.name(), PARENT.name(), POOL.name(), ADDRESSES);
+      List.of(GATEWAY.name(), PARENT.name(), POOL.name(), ADDRESSES, CONFIG.name());
   private static final int MAX_NETWORKS = 200;
 
   /** The networks that Docker creates itself. */
@@ -212,7 +213,7 @@ final class NetworksParser {
         fields.read(GATEWAY),
         fields.read(PARENT),
         fields.read(POOL),
-        addresses(fields));
+        addresses(fields), fields.read(CONFIG));
   }
 
   private SortedMap<SettingName, IpAddress> addresses(MappingReader network) {

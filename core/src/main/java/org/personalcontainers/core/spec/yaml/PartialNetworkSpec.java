@@ -39,7 +39,7 @@ sealed interface PartialNetworkSpec {
       Optional<IpAddress> gateway,
       Optional<InterfaceName> parent,
       Optional<Subnet> pool,
-      SortedMap<SettingName, IpAddress> addresses)
+      SortedMap<SettingName, IpAddress> addresses, Optional<NetworkName> config)
       implements PartialNetworkSpec {
     @Override
     public NetworkSpec spec() {
@@ -49,7 +49,7 @@ sealed interface PartialNetworkSpec {
           gateway.orElseThrow(),
           parent.orElseThrow(),
           pool.orElseThrow(),
-          addresses);
+          addresses, config);
     }
   }
 }
