@@ -190,12 +190,18 @@ final class GlusterPoolStepExecutor {
       return name.equals(node);
     }
     GlusterPeer peer = pool.peers().get(brick.host());
-    return peer != null && isNamed(peer, name); }
+    return peer != null && isNamed(peer, name);
+  }
 
-/** An adopted pool can know a node by its address or its full domain name. */
-private boolean isNamed(GlusterPeer peer, NodeName name) {
- return NodeName.withoutDomain(peer.hostname()).equals(name.value()) || host.status().ifKnown().map(status -> status.hosts().get(name)).filter(address -> address.value().equals(peer.hostname())).isPresent();
-}
+  /** An adopted pool can know a node by its address or its full domain name. */
+  private boolean isNamed(GlusterPeer peer, NodeName name) {
+    return NodeName.withoutDomain(peer.hostname()).equals(name.value())
+        || host.status()
+            .ifKnown()
+            .map(status -> status.hosts().get(name))
+            .filter(address -> address.value().equals(peer.hostname()))
+            .isPresent();
+  }
 
   private StepResult createOnEmptyBricks(StorageStep.CreateVolume step) {
     return ifLocalBricksMatch(
@@ -395,7 +401,8 @@ private boolean isNamed(GlusterPeer peer, NodeName name) {
     if (peer == null) {
       return StepResults.done();
     }
-    return isNamed(peer, step.peer()) ? StepResults.from(gluster.detach(step.peer()))
+    return isNamed(peer, step.peer())
+        ? StepResults.from(gluster.detach(step.peer()))
         : StepResults.stale("Gluster peer " + step.expected() + " is named " + peer.hostname());
   }
 

@@ -1,13 +1,12 @@
 package org.personalcontainers.agent.executor;
 
 import java.util.Optional;
-import org.personalcontainers.core.port.DaemonResult;
-import java.util.function.Supplier;
-
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.HostPath;
@@ -169,18 +168,37 @@ final class LocalStorageStepExecutor {
   }
 
   StepResult adoptMount(StorageStep.AdoptMount step) {
- return ifAdoptionIs(MountStatus.Adoption.UNMANAGED, step.mountPoint(), () -> host.mount(step.volume(), step.mountPoint(), new MountStatus.Source.Volume(step.volume()), step.servers()));
-}
+    return ifAdoptionIs(
+        MountStatus.Adoption.UNMANAGED,
+        step.mountPoint(),
+        () ->
+            host.mount(
+                step.volume(),
+                step.mountPoint(),
+                new MountStatus.Source.Volume(step.volume()),
+                step.servers()));
+  }
 
-StepResult completeAdoption(StorageStep.CompleteAdoption step) {
- return ifAdoptionIs(MountStatus.Adoption.UNIT_INSTALLED, step.mountPoint(), () -> host.completeAdoption(step.volume(), step.mountPoint()));
-}
+  StepResult completeAdoption(StorageStep.CompleteAdoption step) {
+    return ifAdoptionIs(
+        MountStatus.Adoption.UNIT_INSTALLED,
+        step.mountPoint(),
+        () -> host.completeAdoption(step.volume(), step.mountPoint()));
+  }
 
-private StepResult ifAdoptionIs(MountStatus.Adoption expected, HostPath mountPoint, Supplier<DaemonResult> action) {
- return StepResults.ifKnown(host.mounts(), mounts -> Optional.ofNullable(mounts.get(mountPoint)).flatMap(MountStatus::adoption).equals(Optional.of(expected)) ? StepResults.from(action.get()) : StepResults.done());
-}
+  private StepResult ifAdoptionIs(
+      MountStatus.Adoption expected, HostPath mountPoint, Supplier<DaemonResult> action) {
+    return StepResults.ifKnown(
+        host.mounts(),
+        mounts ->
+            Optional.ofNullable(mounts.get(mountPoint))
+                    .flatMap(MountStatus::adoption)
+                    .equals(Optional.of(expected))
+                ? StepResults.from(action.get())
+                : StepResults.stale("the mount at " + mountPoint + " has changed"));
+  }
 
-StepResult createDirectories(StorageStep.CreateDirectories step) {
+  StepResult createDirectories(StorageStep.CreateDirectories step) {
     return StepResults.ifKnown(
         host.mounts(), mounts -> createDirectories(step, mounts.get(step.mountPoint())));
   }

@@ -68,7 +68,9 @@ public final class StepExecutor {
       case StorageStep.CreateBrick create -> localStorage.createBrick(create);
       case StorageStep.UnmountDirectory unmount -> localStorage.unmountDirectory(unmount);
       case StorageStep.SwitchMount change -> localStorage.switchMount(change);
-      case StorageStep.MountVolume mount -> localStorage.mountVolume(mount); case StorageStep.AdoptMount adopt -> localStorage.adoptMount(adopt); case StorageStep.CompleteAdoption complete -> localStorage.completeAdoption(complete);
+      case StorageStep.MountVolume mount -> localStorage.mountVolume(mount);
+      case StorageStep.AdoptMount adopt -> localStorage.adoptMount(adopt);
+      case StorageStep.CompleteAdoption complete -> localStorage.completeAdoption(complete);
       case StorageStep.CreateDirectories create -> localStorage.createDirectories(create);
     };
   }

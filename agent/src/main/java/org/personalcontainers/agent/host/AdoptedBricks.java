@@ -1,16 +1,16 @@
 package org.personalcontainers.agent.host;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import org.personalcontainers.core.spec.VolumeName;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.io.IOException;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.VolumeName;
 
 /**
- * Finds this node's bricks that were created by hand, in glusterd's own files. Nothing is written in
- * or next to such a brick, because it can be the top directory of a disk.
+ * Finds this node's bricks that were created by hand, in glusterd's own files. Nothing is written
+ * in or next to such a brick, because it can be the top directory of a disk.
  */
 record AdoptedBricks(NodeFileSystem files) {
   private static final String GLUSTERD = "/var/lib/glusterd/";
@@ -22,8 +22,12 @@ record AdoptedBricks(NodeFileSystem files) {
       String directory = GLUSTERD + "vols/" + volume + "/bricks/";
       for (String name : files.isDirectory(directory) ? files.list(directory) : List.<String>of()) {
         // The file name is HOST:PATH with hyphens for slashes.
-        if (!name.replaceFirst("[0-9]+$", "").endsWith("-" + volume + "-brick.") && !name.endsWith(".tmp")) {
-          localPath(directory + name).ifPresent(path -> BrickDirectories.volume(volume).ifPresent(valid -> bricks.put(valid, path)));
+        if (!name.replaceFirst("[0-9]+$", "").endsWith("-" + volume + "-brick.")
+            && !name.endsWith(".tmp")) {
+          localPath(directory + name)
+              .ifPresent(
+                  path ->
+                      BrickDirectories.volume(volume).ifPresent(valid -> bricks.put(valid, path)));
         }
       }
     }
@@ -33,10 +37,15 @@ record AdoptedBricks(NodeFileSystem files) {
   private Optional<HostPath> localPath(String brickFile) throws IOException {
     String brick = files.read(brickFile).orElse("");
     Optional<String> self = value(files.read(GLUSTERD + "glusterd.info").orElse(""), "UUID=");
-    return value(brick, "uuid=").equals(self) ? value(brick, "path=").flatMap(MountTable::parsePath) : Optional.empty();
+    return value(brick, "uuid=").equals(self)
+        ? value(brick, "path=").flatMap(MountTable::parsePath)
+        : Optional.empty();
   }
 
   private static Optional<String> value(String text, String key) {
-    return text.lines().filter(line -> line.startsWith(key)).map(line -> line.substring(key.length())).findFirst();
+    return text.lines()
+        .filter(line -> line.startsWith(key))
+        .map(line -> line.substring(key.length()))
+        .findFirst();
   }
 }

@@ -1,8 +1,5 @@
 package org.personalcontainers.agent.host;
 
-import org.personalcontainers.core.spec.SortedCopies;
-import java.util.stream.Stream;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -16,11 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.BrickId;
@@ -54,9 +53,9 @@ final class BrickDirectories {
   SortedMap<VolumeName, BrickRootContent> observe() throws IOException {
     SortedMap<VolumeName, List<HostPath>> rootsByVolume = allRoots();
     SortedMap<VolumeName, HostPath> adopted = new AdoptedBricks(files).find();
-List<String> directories = directories(rootsByVolume.values());
-adopted.values().forEach(path -> directories.add(path.value()));
-Map<String, VolumeId> volumeIds = xattrs.read(directories);
+    List<String> directories = directories(rootsByVolume.values());
+    adopted.values().forEach(path -> directories.add(path.value()));
+    Map<String, VolumeId> volumeIds = xattrs.read(directories);
     TreeMap<VolumeName, BrickRootContent> observed = new TreeMap<>();
     for (Map.Entry<VolumeName, List<HostPath>> entry : rootsByVolume.entrySet()) {
       List<HostPath> existing =
@@ -66,23 +65,41 @@ Map<String, VolumeId> volumeIds = xattrs.read(directories);
       }
     }
     for (Map.Entry<VolumeName, HostPath> brick : adopted.entrySet()) {
- if (files.isDirectory(brick.getValue().value())) {
-  observed.put(brick.getKey(), withAdopted(observed.getOrDefault(brick.getKey(), new BrickRootContent(new TreeMap<>(), new TreeMap<>())), content(brick.getValue().value(), volumeIds)));
- }
-}
-return observed; }
+      if (files.isDirectory(brick.getValue().value())) {
+        observed.put(
+            brick.getKey(),
+            withAdopted(
+                observed.getOrDefault(
+                    brick.getKey(), new BrickRootContent(new TreeMap<>(), new TreeMap<>())),
+                content(brick.getValue().value(), volumeIds)));
+      }
+    }
+    return observed;
+  }
 
-/** Only an intact brick counts as marked, because an empty directory can be a missing disk. */
-private static BrickRootContent withAdopted(BrickRootContent root, BrickContent content) {
- return new BrickRootContent(content instanceof BrickContent.Claimed(VolumeId volume) ? SortedCopies.with(root.markers(), BrickLocation.ADOPTED, BrickId.adopted(volume)) : root.markers(),
-   SortedCopies.with(root.bricks(), BrickLocation.ADOPTED, content));
-}
+  /** Only an intact brick counts as marked, because an empty directory can be a missing disk. */
+  private static BrickRootContent withAdopted(BrickRootContent root, BrickContent content) {
+    return new BrickRootContent(
+        content instanceof BrickContent.Claimed(VolumeId volume)
+            ? SortedCopies.with(root.markers(), BrickLocation.ADOPTED, BrickId.adopted(volume))
+            : root.markers(),
+        SortedCopies.with(root.bricks(), BrickLocation.ADOPTED, content));
+  }
 
   /** Returns the brick roots of all volumes, and the adopted bricks. */
   SortedMap<VolumeName, List<HostPath>> roots() throws IOException {
-    try { SortedMap<VolumeName, List<HostPath>> roots = allRoots();
-new AdoptedBricks(files).find().forEach((volume, brick) -> roots.merge(volume, List.of(brick), (own, added) -> Stream.concat(own.stream(), added.stream()).toList()));
-return roots; } catch (IOException | UncheckedIOException e) {
+    try {
+      SortedMap<VolumeName, List<HostPath>> roots = allRoots();
+      new AdoptedBricks(files)
+          .find()
+          .forEach(
+              (volume, brick) ->
+                  roots.merge(
+                      volume,
+                      List.of(brick),
+                      (own, added) -> Stream.concat(own.stream(), added.stream()).toList()));
+      return roots;
+    } catch (IOException | UncheckedIOException e) {
       // A failing disk hides only the roots that were not recorded on this system.
       return recordedRoots();
     }
@@ -103,8 +120,10 @@ return roots; } catch (IOException | UncheckedIOException e) {
    */
   private SortedMap<VolumeName, List<HostPath>> allRoots() throws IOException {
     SortedMap<VolumeName, List<HostPath>> rootsByVolume = recordedRoots();
-    if (enclosingBrick(DEFAULT_ROOT).isPresent()) { return rootsByVolume; }
-for (String name : files.list(DEFAULT_ROOT.value())) {
+    if (enclosingBrick(DEFAULT_ROOT).isPresent()) {
+      return rootsByVolume;
+    }
+    for (String name : files.list(DEFAULT_ROOT.value())) {
       Optional<VolumeName> volume =
           volume(name).filter(candidate -> !rootsByVolume.containsKey(candidate));
       if (volume.isPresent() && hasMarker(DEFAULT_ROOT.resolve(name))) {
@@ -124,11 +143,16 @@ for (String name : files.list(DEFAULT_ROOT.value())) {
   }
 
   /** Returns the brick that is or contains the directory. */
-private Optional<String> enclosingBrick(HostPath directory) {
- return Stream.iterate(directory.value(), path -> !path.isEmpty(), path -> path.substring(0, path.lastIndexOf('/'))).filter(path -> files.isDirectory(path + GLUSTER_METADATA)).findFirst();
-}
+  private Optional<String> enclosingBrick(HostPath directory) {
+    return Stream.iterate(
+            directory.value(),
+            path -> !path.isEmpty(),
+            path -> path.substring(0, path.lastIndexOf('/')))
+        .filter(path -> files.isDirectory(path + GLUSTER_METADATA))
+        .findFirst();
+  }
 
-private boolean hasMarker(HostPath root) throws IOException {
+  private boolean hasMarker(HostPath root) throws IOException {
     return files.isDirectory(root.value()) && !numbered(root, MARKER).isEmpty();
   }
 
@@ -200,9 +224,13 @@ private boolean hasMarker(HostPath root) throws IOException {
    */
   DaemonResult create(VolumeName volume, BrickLocation location, SortedSet<HostPath> missing)
       throws IOException {
-Optional<String> enclosing = enclosingBrick(location.root());
-if (enclosing.isPresent()) { return new DaemonResult.Rejected("%s is inside the brick %s; set the volume's bricks to another directory in cluster.yml".formatted(location.root(), enclosing.get())); }
-recordRoot(volume, location.root());
+    Optional<String> enclosing = enclosingBrick(location.root());
+    if (enclosing.isPresent()) {
+      return new DaemonResult.Rejected(
+          "%s is inside the brick %s; set the volume's bricks to another directory in cluster.yml"
+              .formatted(location.root(), enclosing.get()));
+    }
+    recordRoot(volume, location.root());
     String brick = location.path().value();
     String marker = brick + ".id";
     Optional<BrickId> existingId =

@@ -115,7 +115,10 @@ final class GlusterdUnitConfigurer {
     preStartScript.write();
     files.write(SystemdClient.UNIT_DIRECTORY + UNIT + ".d/personal-containers.conf", DROP_IN);
     systemd.enable(UNIT);
-    CommandRunner.Result restart = isActive() ? systemd.restartAlone(RESTART_TIMEOUT, UNIT) : systemd.restart(RESTART_TIMEOUT, UNIT);
+    CommandRunner.Result restart =
+        isActive()
+            ? systemd.restartAlone(RESTART_TIMEOUT, UNIT)
+            : systemd.restart(RESTART_TIMEOUT, UNIT);
     if (restart instanceof CommandRunner.Exited(int exitCode, _, _)
         && (exitCode == 0 || !isActive())) {
       // If glusterd failed to start, systemd's next attempt uses the new configuration.

@@ -1,10 +1,5 @@
 package org.personalcontainers.agent.host;
 
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.VolumeName;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,13 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.transport.disk.IoErrorText;
@@ -34,9 +33,10 @@ public final class HostFactCollector {
   private static final Pattern LISTENER =
       Pattern.compile("(?m)^(tcp|udp)(?: +\\S+){3} +\\S+:(\\d+) .*?users:\\(\\(\"([^\"]+)\"");
 
-  private static final Pattern REMOTE_ADDRESS = Pattern.compile("(?m)(\\d+(?:\\.\\d+){3})]?:\\d+ *$");
+  private static final Pattern REMOTE_ADDRESS =
+      Pattern.compile("(?m)(\\d+(?:\\.\\d+){3})]?:\\d+ *$");
 
-/** The device, destination and mask in /proc/net/route. */
+  /** The device, destination and mask in /proc/net/route. */
   private static final Pattern ROUTE =
       Pattern.compile("(?m)^(\\S+)\\t([0-9A-F]{8})(?:\\t\\S+){5}\\t([0-9A-F]{8})");
 
@@ -52,14 +52,28 @@ public final class HostFactCollector {
 
   /** Omits the facts that cannot block a bootstrap and take time to collect. */
   public HostFacts collectForJoin(Supplier<SortedSet<VolumeName>> splitBrain) {
- return collect(Optional.empty(), Optional.empty(), glusterClients().map(clients -> new HostFacts.GlusterUsage(clients, splitBrain.get())));
-}
+    return collect(
+        Optional.empty(),
+        Optional.empty(),
+        glusterClients().map(clients -> new HostFacts.GlusterUsage(clients, splitBrain.get())));
+  }
 
-private Optional<SortedSet<IpAddress>> glusterClients() {
-  if (!files.isDirectory("/var/lib/glusterd/vols")) { return Optional.empty(); }
-  return output("ss", "-Htn", "state", "established", "sport", "=", ":24007").ifKnown()
-     .map(text -> REMOTE_ADDRESS.matcher(text).results().map(line -> line.group(1)).filter(address -> !address.startsWith("127.")).map(IpAddress::new).collect(Collectors.toCollection(TreeSet::new)));
-}
+  private Optional<SortedSet<IpAddress>> glusterClients() {
+    if (!files.isDirectory("/var/lib/glusterd/vols")) {
+      return Optional.empty();
+    }
+    return output("ss", "-Htn", "state", "established", "sport", "=", ":24007")
+        .ifKnown()
+        .map(
+            text ->
+                REMOTE_ADDRESS
+                    .matcher(text)
+                    .results()
+                    .map(line -> line.group(1))
+                    .filter(address -> !address.startsWith("127."))
+                    .map(IpAddress::new)
+                    .collect(Collectors.toCollection(TreeSet::new)));
+  }
 
   public HostFacts collect() {
     return collect(
@@ -72,11 +86,14 @@ private Optional<SortedSet<IpAddress>> glusterClients() {
                         : MachineStatus.ClockSync.UNSYNCHRONIZED),
         output("glusterfs", "--version")
             .ifKnown()
-            .map(text -> text.replaceFirst("(?s)^\\S+ (\\S+).*", "$1")), Optional.empty());
+            .map(text -> text.replaceFirst("(?s)^\\S+ (\\S+).*", "$1")),
+        Optional.empty());
   }
 
   private HostFacts collect(
-      Optional<MachineStatus.ClockSync> clock, Optional<String> glusterVersion, Optional<HostFacts.GlusterUsage> glusterUsage) {
+      Optional<MachineStatus.ClockSync> clock,
+      Optional<String> glusterVersion,
+      Optional<HostFacts.GlusterUsage> glusterUsage) {
     return new HostFacts(
         swarmConflicts(),
         output("ss", "-Hlntup").map(HostFactCollector::listeners),
@@ -84,7 +101,9 @@ private Optional<SortedSet<IpAddress>> glusterClients() {
         read("/etc/ufw/ufw.conf").lines().anyMatch("ENABLED=yes"::equals)
             && !read("/etc/ufw/user.rules").contains("7674"),
         isIpvsMissing(),
-        clock, glusterVersion, glusterUsage);
+        clock,
+        glusterVersion,
+        glusterUsage);
   }
 
   /** The file applies from the next restart, and the daemon can also have arguments. */

@@ -361,9 +361,12 @@ public final class LinuxHost implements HostSystem {
     return attempt(() -> mounts.mount(unit));
   }
 
-  @Override public DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) { return apply(() -> mounts.completeAdoption(volume, mountPoint)); }
+  @Override
+  public DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) {
+    return apply(() -> mounts.completeAdoption(volume, mountPoint));
+  }
 
-@Override
+  @Override
   public DaemonResult createStandardDirectories(HostPath mountPoint, VolumeSpec.Layout tree) {
     return switch (tree) {
       case STANDARD -> attempt(() -> mounts.createStandardDirectories(mountPoint));

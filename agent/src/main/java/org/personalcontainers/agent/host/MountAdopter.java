@@ -1,13 +1,13 @@
 package org.personalcontainers.agent.host;
 
+import java.io.IOException;
 import java.time.Duration;
-import org.personalcontainers.core.spec.VolumeName;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.process.CommandRunner;
-import java.io.IOException;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.VolumeName;
 
 /** Takes over a volume that was mounted by hand, without unmounting it. */
 record MountAdopter(NodeFileSystem files, CommandRunner runner) {
@@ -33,15 +33,29 @@ record MountAdopter(NodeFileSystem files, CommandRunner runner) {
     }
     // The directory under the mount is reachable only in another mount namespace. As for a new
     // mount, a failure is ignored.
-    runner.run(TIMEOUT, List.of("systemd-run", "--quiet", "--wait", "--collect", "--property=PrivateMounts=yes",
-        "sh", "-c", "umount --lazy \"$$0\" && ! mountpoint -q \"$$0\" && chattr +i \"$$0\"", mountPoint.value()));
+    runner.run(
+        TIMEOUT,
+        List.of(
+            "systemd-run",
+            "--quiet",
+            "--wait",
+            "--collect",
+            "--property=PrivateMounts=yes",
+            "sh",
+            "-c",
+            "umount --lazy \"$$0\" && ! mountpoint -q \"$$0\" && chattr +i \"$$0\"",
+            mountPoint.value()));
   }
 
-  /** Runs after the agent's unit is written, so that a power cut cannot leave the node with neither. */
+  /**
+   * Runs after the agent's unit is written, so that a power cut cannot leave the node with neither.
+   */
   void disableFstabEntry(HostPath mountPoint) throws IOException {
     String text = files.read(FSTAB).orElse("");
-    String updated = text.replaceAll("(?m)^[ \\t]*[^#\\s]\\S*[ \\t]+" + Pattern.quote(mountPoint.value()) + "/*[ \\t].*$",
-        "# Replaced by a mount unit of the Personal Containers agent:\n# $0");
+    String updated =
+        text.replaceAll(
+            "(?m)^[ \\t]*[^#\\s]\\S*[ \\t]+" + Pattern.quote(mountPoint.value()) + "/*[ \\t].*$",
+            "# Replaced by a mount unit of the Personal Containers agent:\n# $0");
     if (!updated.equals(text)) {
       files.write(FSTAB, updated);
     }
@@ -52,7 +66,12 @@ record MountAdopter(NodeFileSystem files, CommandRunner runner) {
    * port in the range that the firewall protects.
    */
   void complete(VolumeName volume, HostPath mountPoint) throws IOException {
-    new SystemdClient(runner).runChecked(TIMEOUT, List.of("mount", "--internal-only", "-o", "remount,bind,nosuid,nodev", mountPoint.value()), "");
+    new SystemdClient(runner)
+        .runChecked(
+            TIMEOUT,
+            List.of(
+                "mount", "--internal-only", "-o", "remount,bind,nosuid,nodev", mountPoint.value()),
+            "");
     String brick = "--volfile-id " + volume + "[.]";
     runner.run(TIMEOUT, List.of("pkill", "-f", "--", brick));
     runner.run(TIMEOUT, List.of("pidwait", "-f", "--", brick));

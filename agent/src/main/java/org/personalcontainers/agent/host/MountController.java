@@ -1,7 +1,5 @@
 package org.personalcontainers.agent.host;
 
-import org.personalcontainers.core.spec.VolumeName;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +16,7 @@ import org.personalcontainers.agent.docker.LocalContainers;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
 
 /**
@@ -40,7 +39,7 @@ final class MountController {
   private final GlusterFuseClient client;
   private final StaleMountContainerRestarter restarter;
   private final DeferredDaemonReload reload;
-private final MountAdopter adopter;
+  private final MountAdopter adopter;
 
   MountController(NodeFileSystem files, CommandRunner runner) {
     this(files, runner, new DockerContainerClient(files.resolve("/run/docker.sock")));
@@ -54,7 +53,7 @@ private final MountAdopter adopter;
     this.client = new GlusterFuseClient(files);
     this.restarter = new StaleMountContainerRestarter(files, runner, containers);
     this.reload = new DeferredDaemonReload(systemd);
-this.adopter = new MountAdopter(files, runner);
+    this.adopter = new MountAdopter(files, runner);
   }
 
   /** Returns the mounts at the managed mount points, and all other mounted Gluster volumes. */
@@ -64,18 +63,25 @@ this.adopter = new MountAdopter(files, runner);
     for (HostPath mountPoint : mountPoints(table)) {
       Optional<MountStatus.Source> source = table.at(mountPoint);
       if (source.isPresent()) {
-        mounts.put(mountPoint, probe(mountPoint, source.get()).withAdoption(adoption(mountPoint, source.get())));
+        mounts.put(
+            mountPoint,
+            probe(mountPoint, source.get()).withAdoption(adoption(mountPoint, source.get())));
       }
     }
     return mounts;
   }
 
-  private Optional<MountStatus.Adoption> adoption(HostPath mountPoint, MountStatus.Source source) throws IOException {
- if (source instanceof MountStatus.Source.Volume && managedUnitText(MountUnit.name(mountPoint)).isEmpty()) { return Optional.of(MountStatus.Adoption.UNMANAGED); }
- return Optional.of(MountStatus.Adoption.UNIT_INSTALLED).filter(_ -> adopter.isIncomplete(mountPoint));
-}
+  private Optional<MountStatus.Adoption> adoption(HostPath mountPoint, MountStatus.Source source)
+      throws IOException {
+    if (source instanceof MountStatus.Source.Volume
+        && managedUnitText(MountUnit.name(mountPoint)).isEmpty()) {
+      return Optional.of(MountStatus.Adoption.UNMANAGED);
+    }
+    return Optional.of(MountStatus.Adoption.UNIT_INSTALLED)
+        .filter(_ -> adopter.isIncomplete(mountPoint));
+  }
 
-private MountStatus probe(HostPath mountPoint, MountStatus.Source source) throws IOException {
+  private MountStatus probe(HostPath mountPoint, MountStatus.Source source) throws IOException {
     MountStatus mount = tree.observe(mountPoint, source);
     return mount.health() == MountStatus.Health.DISCONNECTED && !client.isRunning(mountPoint)
         ? new MountStatus(source, MountStatus.Health.DEAD, mount.tree())
@@ -169,13 +175,16 @@ private MountStatus probe(HostPath mountPoint, MountStatus.Source source) throws
       return new DaemonResult.Rejected(
           describe(existing.get()) + " is already mounted at " + unit.mountPoint());
     }
-    if (adoption(unit.mountPoint(), unit.source()).equals(Optional.of(MountStatus.Adoption.UNMANAGED))) {
- adopter.begin(unit.mountPoint());
- installUnit(unit);
- adopter.disableFstabEntry(unit.mountPoint());
- systemd.daemonReload();
-} else { installUnit(unit); }
-// A running client is never replaced: it can recover, and containers would keep using it.
+    if (adoption(unit.mountPoint(), unit.source())
+        .equals(Optional.of(MountStatus.Adoption.UNMANAGED))) {
+      adopter.begin(unit.mountPoint());
+      installUnit(unit);
+      adopter.disableFstabEntry(unit.mountPoint());
+      systemd.daemonReload();
+    } else {
+      installUnit(unit);
+    }
+    // A running client is never replaced: it can recover, and containers would keep using it.
     return switch (probe(unit.mountPoint(), unit.source()).health()) {
       case RESPONSIVE -> new DaemonResult.Done();
       case SLOW, DISCONNECTED ->
@@ -276,7 +285,7 @@ private MountStatus probe(HostPath mountPoint, MountStatus.Source source) throws
 
   private DaemonResult verifyMounted(MountUnit unit) throws IOException {
     adopter.forget(unit.mountPoint());
-restarter.invalidate(unit.mountPoint());
+    restarter.invalidate(unit.mountPoint());
     if (isResponsive(unit)) {
       restarter.restartStale(unit.mountPoint(), table());
       return new DaemonResult.Done();
@@ -342,5 +351,7 @@ restarter.invalidate(unit.mountPoint());
     };
   }
 
-void completeAdoption(VolumeName volume, HostPath mountPoint) throws IOException { adopter.complete(volume, mountPoint); }
+  void completeAdoption(VolumeName volume, HostPath mountPoint) throws IOException {
+    adopter.complete(volume, mountPoint);
+  }
 }

@@ -141,9 +141,13 @@ record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> 
         : Optional.empty();
   }
 
-  String name() { return name(mountPoint); }
+  String name() {
+    return name(mountPoint);
+  }
 
-static String name(HostPath mountPoint) { return escaped(mountPoint) + ".mount"; }
+  static String name(HostPath mountPoint) {
+    return escaped(mountPoint) + ".mount";
+  }
 
   /**
    * Escapes the mount point like systemd-escape --path. A mount unit must be named after its mount

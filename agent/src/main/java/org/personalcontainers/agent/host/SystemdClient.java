@@ -87,11 +87,12 @@ final class SystemdClient {
   }
 
   /** Restarts a running unit, but not the units that require it, such as a mount in /etc/fstab. */
-CommandRunner.Result restartAlone(Duration timeout, String unit) {
- return runner.run(timeout, List.of("systemctl", "restart", "--job-mode=ignore-dependencies", unit));
-}
+  CommandRunner.Result restartAlone(Duration timeout, String unit) {
+    return runner.run(
+        timeout, List.of("systemctl", "restart", "--job-mode=ignore-dependencies", unit));
+  }
 
-String properties(String unit, List<String> names) throws IOException {
+  String properties(String unit, List<String> names) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("show", unit));
     names.forEach(name -> arguments.addAll(List.of("-p", name)));
     return systemctl(arguments);

@@ -61,14 +61,14 @@ final class BootstrapTables {
   }
 
   /** Returns the derived cluster.yml and the plan. */
-static List<TextTable> adoption(Preview preview) {
- List<TextTable> tables = new ArrayList<>();
- tables.add(new TextTable(("# cluster.yml\n" + preview.yaml()).lines().map(List::of).toList()));
- tables.addAll(PlanTables.tables(preview.plan()));
- return tables;
-}
+  static List<TextTable> adoption(Preview preview) {
+    List<TextTable> tables = new ArrayList<>();
+    tables.add(new TextTable(("# cluster.yml\n" + preview.yaml()).lines().map(List::of).toList()));
+    tables.addAll(PlanTables.tables(preview.plan()));
+    return tables;
+  }
 
-private static TextTable missing(List<MissingNode> missing) {
+  private static TextTable missing(List<MissingNode> missing) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("MISSING", "REASON"));
     missing.forEach(node -> rows.add(List.of(node.contact(), describe(node))));

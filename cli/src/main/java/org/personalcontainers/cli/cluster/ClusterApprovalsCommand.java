@@ -21,7 +21,7 @@ final class ClusterApprovalsCommand implements ApiGetCommand<ApprovalList> {
 
   @Override
   public String summary() {
-    return "List destructive steps that need approval";
+    return "List steps that need approval";
   }
 
   @Override

@@ -27,7 +27,7 @@ final class ClusterApproveCommand implements CliCommand {
 
   @Override
   public String summary() {
-    return "Approve a destructive step";
+    return "Approve a destructive or disruptive step";
   }
 
   @Override

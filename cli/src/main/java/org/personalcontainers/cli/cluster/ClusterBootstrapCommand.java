@@ -35,7 +35,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Implements {@code pcctl cluster bootstrap} and {@code pcctl cluster adopt}. One of them is run once, on one node, to create the cluster.
+ * Implements {@code pcctl cluster bootstrap} and {@code pcctl cluster adopt}. One of them is run
+ * once, on one node, to create the cluster.
  */
 final class ClusterBootstrapCommand implements CliCommand {
   private static final String FILE = "--file";
@@ -45,14 +46,20 @@ final class ClusterBootstrapCommand implements CliCommand {
       "the cluster already exists, so the join key limits (--open, --ttl, --uses) were not"
           + " changed\n"
           + "To list keys, run: pcctl cluster key ls";
-  
-private final boolean adopt;
 
-private ClusterBootstrapCommand(boolean adopt) { this.adopt = adopt; }
+  private final boolean adopt;
 
-static CliCommand bootstrap() { return new ClusterBootstrapCommand(false); }
+  private ClusterBootstrapCommand(boolean adopt) {
+    this.adopt = adopt;
+  }
 
-static CliCommand adopt() { return new ClusterBootstrapCommand(true); }
+  static CliCommand bootstrap() {
+    return new ClusterBootstrapCommand(false);
+  }
+
+  static CliCommand adopt() {
+    return new ClusterBootstrapCommand(true);
+  }
 
   @Override
   public String name() {
@@ -61,7 +68,9 @@ static CliCommand adopt() { return new ClusterBootstrapCommand(true); }
 
   @Override
   public String summary() {
-    return adopt ? "Create a cluster from an existing swarm and its Gluster volumes" : "Create a cluster from this node and all pending nodes";
+    return adopt
+        ? "Create a cluster from an existing swarm and its Gluster volumes"
+        : "Create a cluster from this node and all pending nodes";
   }
 
   @Override
@@ -81,36 +90,45 @@ static CliCommand adopt() { return new ClusterBootstrapCommand(true); }
         .addOption(OutputFormat.option());
   }
 
-  private CommandSpec bootstrapHelp() { return HelpPage.of(
-            this,
-            "pcctl cluster bootstrap [--file FILE] [--yes] [OPTIONS]",
-            List.of(
-                "Lists the nodes that sent a join request with a valid key, shows the plan and any"
-                    + " missing nodes,",
-                "then asks for confirmation. If the command is interrupted, run it again.",
-                "Once the cluster is created, setup continues in the background.",
-                "",
-                "The host checks of pcctl cluster doctor run first. A failed check stops the command, and a warning does not.",
-                "",
-                "By default, more nodes can join with the key in join.yml for 24 hours after the"
-                    + " bootstrap."),
-            List.of(
-                "pcctl cluster bootstrap",
-                "pcctl cluster bootstrap --file cluster.yml --yes",
-                "pcctl cluster bootstrap --uses 1 --ttl 7d",
-                "pcctl cluster bootstrap --dry-run")); }
+  private CommandSpec bootstrapHelp() {
+    return HelpPage.of(
+        this,
+        "pcctl cluster bootstrap [--file FILE] [--yes] [OPTIONS]",
+        List.of(
+            "Lists the nodes that sent a join request with a valid key, shows the plan and any"
+                + " missing nodes,",
+            "then asks for confirmation. If the command is interrupted, run it again.",
+            "Once the cluster is created, setup continues in the background.",
+            "",
+            "The host checks of pcctl cluster doctor run first. A failed check stops the command, and a warning does not.",
+            "",
+            "By default, more nodes can join with the key in join.yml for 24 hours after the"
+                + " bootstrap."),
+        List.of(
+            "pcctl cluster bootstrap",
+            "pcctl cluster bootstrap --file cluster.yml --yes",
+            "pcctl cluster bootstrap --uses 1 --ttl 7d",
+            "pcctl cluster bootstrap --dry-run"));
+  }
 
-private CommandSpec adoptHelp() {
- return HelpPage.of(this, "pcctl cluster adopt [--file FILE] [--yes] [OPTIONS]",
-  List.of("Install the packages and join.yml on every node of the swarm, then run this on a swarm manager.",
-   "It shows the cluster.yml that describes the nodes, networks and volumes, and the plan, then asks for confirmation.",
-   "",
-   "No container is restarted and no data is moved. Changes that need a restart wait for an approval.",
-   "Existing services keep running and stay unmanaged."),
-  List.of("pcctl cluster adopt --dry-run", "pcctl cluster adopt", "pcctl cluster adopt --dry-run --output json | jq -r .yaml > cluster.yml", "pcctl cluster adopt --file cluster.yml --yes"));
-}
+  private CommandSpec adoptHelp() {
+    return HelpPage.of(
+        this,
+        "pcctl cluster adopt [--file FILE] [--yes] [OPTIONS]",
+        List.of(
+            "Install the packages and join.yml on every node of the swarm, then run this on a swarm manager.",
+            "It shows the cluster.yml that describes the nodes, networks and volumes, and the plan, then asks for confirmation.",
+            "",
+            "No container is restarted and no data is moved. Changes that need a restart wait for an approval.",
+            "Existing services keep running and stay unmanaged."),
+        List.of(
+            "pcctl cluster adopt --dry-run",
+            "pcctl cluster adopt",
+            "pcctl cluster adopt --dry-run --output json | jq -r .yaml > cluster.yml",
+            "pcctl cluster adopt --file cluster.yml --yes"));
+  }
 
-@Override
+  @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
     Request request = parseRequest(args, console);
@@ -224,7 +242,12 @@ private CommandSpec adoptHelp() {
 
   private void rejectBootstrap(String reason, String hint) {
     throw CliException.failed(
-        "cannot " + name() + " on this node: " + reason + "\nTo manage that cluster, run pcctl " + hint);
+        "cannot "
+            + name()
+            + " on this node: "
+            + reason
+            + "\nTo manage that cluster, run pcctl "
+            + hint);
   }
 
   private static Request parseRequest(ParseResult args, CliConsole console) {
@@ -249,7 +272,8 @@ private CommandSpec adoptHelp() {
         trace.record(
             "dry run", () -> UnreachableRetry.call(console, () -> sendDryRun(manager, request)));
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
-    List<TextTable> tables = adopt ? BootstrapTables.adoption(preview) : BootstrapTables.tables(preview);
+    List<TextTable> tables =
+        adopt ? BootstrapTables.adoption(preview) : BootstrapTables.tables(preview);
     if (dryRun || format == OutputFormat.TABLE) {
       new ResponseOutput<>(JsonCodec.large(Preview.class), preview, tables)
           .print(console.out(), format);
@@ -261,7 +285,10 @@ private CommandSpec adoptHelp() {
     if (dryRun) {
       return ExitCode.SUCCESS;
     }
-    String question = (adopt ? "Adopt these nodes as cluster " : "Create cluster ") + preview.plan().cluster() + "?";
+    String question =
+        (adopt ? "Adopt these nodes as cluster " : "Create cluster ")
+            + preview.plan().cluster()
+            + "?";
     return switch (ConfirmationPrompt.confirm(question, args, console)) {
       case NO -> ExitCode.FAILURE;
       case YES -> bootstrapAndWatch(manager, preview, trace, args, console);
@@ -284,7 +311,8 @@ private CommandSpec adoptHelp() {
   }
 
   private Preview sendDryRun(ApiClient manager, Request request) {
-    return manager.send((adopt ? ApiEndpoints.PLAN_ADOPTION : ApiEndpoints.PLAN_BOOTSTRAP).call(request));
+    return manager.send(
+        (adopt ? ApiEndpoints.PLAN_ADOPTION : ApiEndpoints.PLAN_BOOTSTRAP).call(request));
   }
 
   /** Bootstraps with exactly the spec that the user confirmed. */
@@ -307,8 +335,10 @@ private CommandSpec adoptHelp() {
   private Result bootstrapWithRetry(
       ApiClient manager, Request request, ParseResult args, CliConsole console) {
     ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.of(args));
-    String notice = "The %s is not complete and does not continue in the background.\nTo resume it, run the same command again: pcctl cluster %s".formatted(adopt ? "adoption" : "bootstrap", name());
-try (InterruptNotice _ = new InterruptNotice(progress, notice)) {
+    String notice =
+        "The %s is not complete and does not continue in the background.\nTo resume it, run the same command again: pcctl cluster %s"
+            .formatted(adopt ? "adoption" : "bootstrap", name());
+    try (InterruptNotice _ = new InterruptNotice(progress, notice)) {
       return UnreachableRetry.call(
           console, () -> attemptBootstrap(manager, request, args, console));
     }

@@ -19,7 +19,8 @@ public final class ClusterCommands implements CommandGroup {
   @Override
   public List<CliCommand> commands() {
     return List.of(
-        ClusterBootstrapCommand.bootstrap(), ClusterBootstrapCommand.adopt(),
+        ClusterBootstrapCommand.bootstrap(),
+        ClusterBootstrapCommand.adopt(),
         new ClusterKeyCommand(),
         new ClusterShowCommand(),
         new ClusterEditCommand(),

@@ -1,7 +1,5 @@
 package org.personalcontainers.cli.node;
 
-import org.personalcontainers.core.ledger.BrickLocation;
-
 import static org.personalcontainers.cli.output.StateLabels.describe;
 
 import java.util.ArrayList;
@@ -11,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.core.api.NodeDetails;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 
@@ -27,7 +26,14 @@ final class NodeFactRows {
             "bricks",
             describe(
                 facts.bricks(),
-                all -> join(all, brick -> brick.volume() + (brick.number() == BrickLocation.ADOPTED ? " (created by hand)" : " brick." + brick.number())))));
+                all ->
+                    join(
+                        all,
+                        brick ->
+                            brick.volume()
+                                + (brick.number() == BrickLocation.ADOPTED
+                                    ? " (created by hand)"
+                                    : " brick." + brick.number())))));
     rows.add(
         List.of(
             "mounts",

@@ -183,7 +183,7 @@ check_new_node() {
             echo "warning: the kernel lacks the module $module; install the distribution's kernel and reboot"
     done
     [ ! -f /var/lib/docker/swarm/docker-state.json ] ||
-        echo "warning: Docker already belongs to a swarm; to see what to do, run on the node: pcctl cluster doctor"
+        echo "warning: Docker already belongs to a swarm; to keep it, run on a swarm manager: pcctl cluster adopt"
     [ -z "$(find /var/lib/glusterd/peers /var/lib/glusterd/vols -mindepth 1 -maxdepth 1 2> /dev/null)" ] ||
         echo "warning: GlusterFS already has peers or volumes; to list them, run on the node: pcctl cluster doctor"
 }

@@ -76,9 +76,16 @@ public final class ApiEndpoints {
           .routing(Routing.SOCKET)
           .body(BootstrapMessages.Request.class)
           .returns(BootstrapMessages.Result.class);
-public static final ApiEndpoint<BootstrapMessages.Request, BootstrapMessages.Preview> PLAN_ADOPTION =
- declare("POST", "/v1/adoption/plan", "Preview the adoption of an existing swarm and its volumes; derives cluster.yml if the request has none")
- .role(ADMIN).routing(Routing.SOCKET).body(BootstrapMessages.Request.class).returns(BootstrapMessages.Preview.class);
+  public static final ApiEndpoint<BootstrapMessages.Request, BootstrapMessages.Preview>
+      PLAN_ADOPTION =
+          declare(
+                  "POST",
+                  "/v1/adoption/plan",
+                  "Preview the adoption of an existing swarm and its volumes; derives cluster.yml if the request has none")
+              .role(ADMIN)
+              .routing(Routing.SOCKET)
+              .body(BootstrapMessages.Request.class)
+              .returns(BootstrapMessages.Preview.class);
   public static final ApiEndpoint<BootstrapMessages.Request, BootstrapMessages.Result> ADOPT =
       declare(
               "POST",

@@ -45,8 +45,20 @@ final class StorageRules {
           new ReplicationRules(context, violations).check(unmount);
       case StorageStep.SwitchMount change ->
           new ReplicationRules(context, violations).check(change, isStarted(change.volume()));
-case StorageStep.AdoptMount adopt -> checkAdoption(adopt, status, adopt.mountPoint(), new MountStatus.Source.Volume(adopt.volume()), MountStatus.Adoption.UNMANAGED);
-case StorageStep.CompleteAdoption complete -> checkAdoption(complete, status, complete.mountPoint(), new MountStatus.Source.Volume(complete.volume()), MountStatus.Adoption.UNIT_INSTALLED);
+      case StorageStep.AdoptMount adopt ->
+          checkAdoption(
+              adopt,
+              status,
+              adopt.mountPoint(),
+              new MountStatus.Source.Volume(adopt.volume()),
+              MountStatus.Adoption.UNMANAGED);
+      case StorageStep.CompleteAdoption complete ->
+          checkAdoption(
+              complete,
+              status,
+              complete.mountPoint(),
+              new MountStatus.Source.Volume(complete.volume()),
+              MountStatus.Adoption.UNIT_INSTALLED);
       case StorageStep.CreateDirectories directories -> checkDirectories(directories, status);
     }
   }
@@ -186,13 +198,25 @@ case StorageStep.CompleteAdoption complete -> checkAdoption(complete, status, co
     }
   }
 
-  private void checkAdoption(StorageStep step, NodeStatus status, HostPath mountPoint, MountStatus.Source source, MountStatus.Adoption expected) {
- if (violations.requireKnown(status.mounts(), "mount status", step).map(mounts -> mounts.get(mountPoint)).filter(mount -> mount.source().equals(source) && mount.adoption().equals(Optional.of(expected))).isEmpty()) {
-  violations.add(PlanInvariant.INVALID_MOUNT, step, "the mount was not observed as " + expected);
- }
-}
+  private void checkAdoption(
+      StorageStep step,
+      NodeStatus status,
+      HostPath mountPoint,
+      MountStatus.Source source,
+      MountStatus.Adoption expected) {
+    if (violations
+        .requireKnown(status.mounts(), "mount status", step)
+        .map(mounts -> mounts.get(mountPoint))
+        .filter(
+            mount ->
+                mount.source().equals(source) && mount.adoption().equals(Optional.of(expected)))
+        .isEmpty()) {
+      violations.add(
+          PlanInvariant.INVALID_MOUNT, step, "the mount was not observed as " + expected);
+    }
+  }
 
-/** Returns whether the volume is started and has the recorded ID. */
+  /** Returns whether the volume is started and has the recorded ID. */
   private boolean isStarted(VolumeName name) {
     if (context.ledger().volumes().get(name) instanceof VolumeRecord.Created created) {
       for (NodeStatus reporter : context.statuses()) {

@@ -178,7 +178,9 @@ final class UnmanagedResourceRules {
       }
       case StorageStep.RemoveBricks remove -> requireVolume(step, remove.volume());
       case StorageStep.DetachPeer detach -> requireMember(step, detach.peer());
-      case StorageStep.MountVolume mount -> requireVolume(step, mount.volume()); case StorageStep.AdoptMount adopt -> requireVolume(step, adopt.volume()); case StorageStep.CompleteAdoption complete -> requireVolume(step, complete.volume());
+      case StorageStep.MountVolume mount -> requireVolume(step, mount.volume());
+      case StorageStep.AdoptMount adopt -> requireVolume(step, adopt.volume());
+      case StorageStep.CompleteAdoption complete -> requireVolume(step, complete.volume());
       case StorageStep.CreateDirectories directories -> requireVolume(step, directories.volume());
       default -> {}
     }

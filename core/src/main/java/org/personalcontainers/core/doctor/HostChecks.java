@@ -1,7 +1,5 @@
 package org.personalcontainers.core.doctor;
 
-import org.personalcontainers.core.ledger.BrickLocation;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.health.DiagnosticResult;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
@@ -32,9 +31,9 @@ import org.personalcontainers.core.status.SwarmStatus;
 public record HostChecks(
     NodeStatus status, HostFacts facts, DiagnosticRequest expected, boolean member) {
   /** The checks that report what an adoption takes over. */
-public static final Set<String> LEFTOVER_CHECKS = Set.of("leftover-swarm", "leftover-gluster");
+  public static final Set<String> LEFTOVER_CHECKS = Set.of("leftover-swarm", "leftover-gluster");
 
-private static final int OLDEST_DOCKER = 25;
+  private static final int OLDEST_DOCKER = 25;
 
   /** From the issue trackers: moby 50129, 51341 and 51614. */
   private static final Map<String, String> DOCKER_PROBLEMS =
@@ -299,7 +298,8 @@ private static final int OLDEST_DOCKER = 25;
             swarm instanceof SwarmMembership.Member
                 ? check.failed(
                     "Docker already belongs to a swarm.",
-                    "To keep the swarm and its services, run: pcctl cluster adopt\n" + "Leaving it stops its containers on this node. On its last manager, it also deletes all services, secrets and configs. If none of them are needed, run: sudo docker swarm leave --force")
+                    "To keep the swarm and its services, run: pcctl cluster adopt\n"
+                        + "Leaving it stops its containers on this node. On its last manager, it also deletes all services, secrets and configs. If none of them are needed, run: sudo docker swarm leave --force")
                 : check.passed("Docker does not belong to a swarm."));
   }
 
@@ -318,6 +318,7 @@ private static final int OLDEST_DOCKER = 25;
             "GlusterFS is already configured: "
                 + String.join(", ", found)
                 + ". This can keep the node out of the cluster's pool.",
-            "To keep them, run: pcctl cluster adopt\n" + "If no machine uses them, remove them with gluster volume delete and gluster peer detach. This deletes the volume on all peers; only the files in its brick directories remain.");
+            "To keep them, run: pcctl cluster adopt\n"
+                + "If no machine uses them, remove them with gluster volume delete and gluster peer detach. This deletes the volume on all peers; only the files in its brick directories remain.");
   }
 }

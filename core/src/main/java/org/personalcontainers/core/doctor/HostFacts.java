@@ -1,8 +1,5 @@
 package org.personalcontainers.core.doctor;
 
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.VolumeName;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.LinkedHashMap;
@@ -14,7 +11,9 @@ import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.JsonText;
 import org.personalcontainers.core.json.JsonValue;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 
@@ -35,15 +34,16 @@ public record HostFacts(
     boolean ufwUnconfigured,
     boolean ipvsMissing,
     Optional<MachineStatus.ClockSync> clock,
-    Optional<String> glusterVersion, Optional<GlusterUsage> glusterUsage) {
+    Optional<String> glusterVersion,
+    Optional<GlusterUsage> glusterUsage) {
 
-/**
- * What an adoption must know about the volumes of a node that has not joined.
- *
- * @param clients the other machines that are connected to glusterd, as peers or with a mount
- * @param splitBrain the volumes that have files in split-brain
- */
-public record GlusterUsage(SortedSet<IpAddress> clients, SortedSet<VolumeName> splitBrain) {}
+  /**
+   * What an adoption must know about the volumes of a node that has not joined.
+   *
+   * @param clients the other machines that are connected to glusterd, as peers or with a mount
+   * @param splitBrain the volumes that have files in split-brain
+   */
+  public record GlusterUsage(SortedSet<IpAddress> clients, SortedSet<VolumeName> splitBrain) {}
 
   /**
    * A listening socket.

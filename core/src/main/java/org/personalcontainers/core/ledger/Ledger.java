@@ -1,9 +1,8 @@
 package org.personalcontainers.core.ledger;
 
-import java.util.List;
-
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -392,8 +391,15 @@ public record Ledger(
         lost);
   }
 
-/** Returns the bricks that were created by hand and are still part of a volume. */
-public List<BrickLocation> adoptedBricks() {
- return volumes.values().stream().flatMap(volume -> volume instanceof VolumeRecord.Created created ? created.bricks().stream() : Stream.empty()).filter(brick -> brick.adoptedPath().isPresent()).toList();
-}
+  /** Returns the bricks that were created by hand and are still part of a volume. */
+  public List<BrickLocation> adoptedBricks() {
+    return volumes.values().stream()
+        .flatMap(
+            volume ->
+                volume instanceof VolumeRecord.Created created
+                    ? created.bricks().stream()
+                    : Stream.empty())
+        .filter(brick -> brick.adoptedPath().isPresent())
+        .toList();
+  }
 }

@@ -1,12 +1,12 @@
 package org.personalcontainers.core.plan;
 
-import org.personalcontainers.core.ledger.BrickLocation;
 import java.util.Optional;
-import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.VolumeSpec;
 
 /**
  * Rejects a spec that would create something inside an adopted brick. Such a brick can be at the
@@ -29,9 +29,11 @@ public final class AdoptedBrickCheck {
     return Optional.empty();
   }
 
-  private static InvalidValueException overlap(VolumeSpec volume, String key, HostPath path, BrickLocation brick) {
+  private static InvalidValueException overlap(
+      VolumeSpec volume, String key, HostPath path, BrickLocation brick) {
     return new InvalidValueException(
-        "storage.volumes.%s.%s: %s overlaps the adopted brick %s:%s".formatted(volume.name(), key, path, brick.node(), brick.path()),
+        "storage.volumes.%s.%s: %s overlaps the adopted brick %s:%s"
+            .formatted(volume.name(), key, path, brick.node(), brick.path()),
         "set " + key + " to a directory outside that brick");
   }
 }

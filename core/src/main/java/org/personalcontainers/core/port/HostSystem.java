@@ -127,9 +127,9 @@ public interface HostSystem {
       VolumeName volume, HostPath mountPoint, HostPath directory, List<NodeName> servers);
 
   /** Gives an adopted mount the options of its unit, and stops this node's brick of the volume. */
-DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint);
+  DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint);
 
-/** Creates the standard directories. Rejected if nothing is mounted at the mount point. */
+  /** Creates the standard directories. Rejected if nothing is mounted at the mount point. */
   DaemonResult createStandardDirectories(HostPath mountPoint, VolumeSpec.Layout layout);
 
   /**

@@ -1,7 +1,6 @@
 package org.personalcontainers.core.status;
 
 import java.util.Optional;
-
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 
@@ -11,17 +10,23 @@ import org.personalcontainers.core.spec.VolumeName;
  * @param adoption empty unless this is a volume that was mounted by hand
  */
 public record MountStatus(Source source, Health health, Tree tree, Optional<Adoption> adoption) {
-public MountStatus(Source source, Health health, Tree tree) { this(source, health, tree, Optional.empty()); }
+  public MountStatus(Source source, Health health, Tree tree) {
+    this(source, health, tree, Optional.empty());
+  }
 
-public MountStatus withAdoption(Optional<Adoption> value) { return new MountStatus(source, health, tree, value); }
+  public MountStatus withAdoption(Optional<Adoption> value) {
+    return new MountStatus(source, health, tree, value);
+  }
 
-/** How far a volume that was mounted by hand has been taken over. */
-public enum Adoption {
- /** The agent has no mount unit for it. */
- UNMANAGED,
- /** The agent's unit applies from the next boot. The mount and the brick have their old options. */
- UNIT_INSTALLED
-}
+  /** How far a volume that was mounted by hand has been taken over. */
+  public enum Adoption {
+    /** The agent has no mount unit for it. */
+    UNMANAGED,
+    /**
+     * The agent's unit applies from the next boot. The mount and the brick have their old options.
+     */
+    UNIT_INSTALLED
+  }
 
   /** The mounted file system. */
   public sealed interface Source {

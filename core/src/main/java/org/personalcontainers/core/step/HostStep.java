@@ -212,13 +212,18 @@ public sealed interface HostStep extends NodeStep {
 
   /**
    * Sets the GID of the docker group. Files in a shared volume identify their group only by number.
- *
- * @param inUse the present GID, if containers from before an adoption may use it to reach Docker
- */
-record SetDockerGid(NodeName node, GroupId gid, Optional<GroupId> inUse) implements HostStep {
-public SetDockerGid(NodeName node, GroupId gid) { this(node, gid, Optional.empty()); }
+   *
+   * @param inUse the present GID, if containers from before an adoption may use it to reach Docker
+   */
+  record SetDockerGid(NodeName node, GroupId gid, Optional<GroupId> inUse) implements HostStep {
+    public SetDockerGid(NodeName node, GroupId gid) {
+      this(node, gid, Optional.empty());
+    }
 
-@Override public Impact impact() { return inUse.isPresent() ? Impact.DEFERRABLE : Impact.SAFE; }
+    @Override
+    public Impact impact() {
+      return inUse.isPresent() ? Impact.DEFERRABLE : Impact.SAFE;
+    }
 
     @Override
     public Set<StepLock> locks() {
@@ -227,7 +232,9 @@ public SetDockerGid(NodeName node, GroupId gid) { this(node, gid, Optional.empty
 
     @Override
     public String action() {
-      return "set the GID of group docker to " + gid + inUse.map(old -> " (processes with GID " + old + " lose access to Docker)").orElse("");
+      return "set the GID of group docker to "
+          + gid
+          + inUse.map(old -> " (processes with GID " + old + " lose access to Docker)").orElse("");
     }
 
     @Override

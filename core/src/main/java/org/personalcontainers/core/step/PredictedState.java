@@ -1,11 +1,8 @@
 package org.personalcontainers.core.step;
 
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.spec.HostPath;
-import java.util.Objects;
-
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -16,6 +13,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -27,6 +25,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmNode;
@@ -94,10 +93,21 @@ public final class PredictedState {
   }
 
   void updateMount(NodeName node, HostPath mountPoint, UnaryOperator<MountStatus> change) {
- update(node, status -> status.withMounts(status.mounts().map(all -> SortedCopies.with(all, mountPoint, change.apply(Objects.requireNonNull(all.get(mountPoint)))))));
-}
+    update(
+        node,
+        status ->
+            status.withMounts(
+                status
+                    .mounts()
+                    .map(
+                        all ->
+                            SortedCopies.with(
+                                all,
+                                mountPoint,
+                                change.apply(Objects.requireNonNull(all.get(mountPoint)))))));
+  }
 
-/** Returns the swarm as the given swarm manager reports it. */
+  /** Returns the swarm as the given swarm manager reports it. */
   SwarmStatus swarm(NodeName manager) {
     return status(manager).cluster().ifKnown().orElseThrow();
   }

@@ -671,28 +671,57 @@ public sealed interface StorageStep extends NodeStep {
   }
 
   /** Installs the mount unit for a volume that was mounted by hand. The volume stays mounted. */
-record AdoptMount(NodeName node, VolumeName volume, HostPath mountPoint, List<NodeName> servers) implements StorageStep {
- public AdoptMount { servers = List.copyOf(servers); }
+  record AdoptMount(NodeName node, VolumeName volume, HostPath mountPoint, List<NodeName> servers)
+      implements StorageStep {
+    public AdoptMount {
+      servers = List.copyOf(servers);
+    }
 
- @Override public Set<StepLock> locks() { return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume)); }
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
+    }
 
- @Override public String action() { return "replace the fstab entry for " + mountPoint + " with a mount unit, without unmounting"; }
+    @Override
+    public String action() {
+      return "replace the fstab entry for " + mountPoint + " with a mount unit, without unmounting";
+    }
 
- @Override public void predict(PredictedState state) { state.updateMount(node, mountPoint, mount -> mount.withAdoption(Optional.of(MountStatus.Adoption.UNIT_INSTALLED))); }
-}
+    @Override
+    public void predict(PredictedState state) {
+      state.updateMount(
+          node,
+          mountPoint,
+          mount -> mount.withAdoption(Optional.of(MountStatus.Adoption.UNIT_INSTALLED)));
+    }
+  }
 
-/** Applies the settings that an adopted mount and brick would otherwise get at the next boot. */
-record CompleteAdoption(NodeName node, VolumeName volume, HostPath mountPoint) implements StorageStep {
- @Override public Set<StepLock> locks() { return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume)); }
+  /** Applies the settings that an adopted mount and brick would otherwise get at the next boot. */
+  record CompleteAdoption(NodeName node, VolumeName volume, HostPath mountPoint)
+      implements StorageStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
+    }
 
- @Override public Impact impact() { return Impact.DEFERRABLE; }
+    @Override
+    public Impact impact() {
+      return Impact.DEFERRABLE;
+    }
 
- @Override public String action() { return "remount %s with nosuid,nodev and restart any brick of %s behind the firewall".formatted(mountPoint, volume); }
+    @Override
+    public String action() {
+      return "remount %s with nosuid,nodev and restart any brick of %s behind the firewall"
+          .formatted(mountPoint, volume);
+    }
 
- @Override public void predict(PredictedState state) { state.updateMount(node, mountPoint, mount -> mount.withAdoption(Optional.empty())); }
-}
+    @Override
+    public void predict(PredictedState state) {
+      state.updateMount(node, mountPoint, mount -> mount.withAdoption(Optional.empty()));
+    }
+  }
 
-/** Creates the standard directories in a volume, with their owners and modes. */
+  /** Creates the standard directories in a volume, with their owners and modes. */
   record CreateDirectories(
       NodeName node, VolumeName volume, HostPath mountPoint, VolumeSpec.Layout tree)
       implements StorageStep {

@@ -85,7 +85,8 @@ class HostChecksTest {
                 tuned
                     ? MachineStatus.ClockSync.SYNCHRONIZED
                     : MachineStatus.ClockSync.UNSYNCHRONIZED),
-            Optional.of(gluster), Optional.empty());
+            Optional.of(gluster),
+            Optional.empty());
     return new HostChecks(node, facts, DiagnosticRequest.withoutSpec(node), member)
         .evaluate().stream().filter(result -> result.remedy().isPresent()).toList();
   }

@@ -1,13 +1,12 @@
 package org.personalcontainers.lab.cluster;
 
-import org.personalcontainers.core.spec.NetworkName;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;

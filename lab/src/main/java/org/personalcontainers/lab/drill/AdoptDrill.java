@@ -1,29 +1,32 @@
 package org.personalcontainers.lab.drill;
 
-import org.personalcontainers.core.api.PlanResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.lab.cluster.ClusterHealthCheck;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
 import org.personalcontainers.lab.real.BuiltPackages;
-import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.lab.real.CommandResult;
-import java.nio.charset.StandardCharsets;
 import org.personalcontainers.lab.real.RealNode;
-import java.util.List;
-import java.time.Duration;
-import java.util.Optional;
-import org.personalcontainers.core.json.JsonCodec;
 
 /** Adopts a hand-built cluster while its services run and its volume is written to. */
 final class AdoptDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
   /** Lists what an adoption must not restart: the containers, the mount and the brick. */
-  private static final String PROCESSES = """
+  private static final String PROCESSES =
+      """
       docker inspect --format '{{.Id}} {{.State.StartedAt}}' $(docker ps -q -f name=old_web)
       pgrep -f -- '--volfile-id[ =]/?dockerdir' | xargs
       """;
 
-  private static final String DEPLOY = """
+  private static final String DEPLOY =
+      """
       pcctl stack deploy --name new --yes - << END
       services:
         web:
@@ -34,11 +37,20 @@ final class AdoptDrill implements Drill {
       END
       """;
 
-  @Override public String name() { return "adopt"; }
+  @Override
+  public String name() {
+    return "adopt";
+  }
 
-  @Override public String description() { return "adopt a hand-built swarm and volume without restarting a container"; }
+  @Override
+  public String description() {
+    return "adopt a hand-built swarm and volume without restarting a container";
+  }
 
-  @Override public InitialState initialState() { return InitialState.BARE; }
+  @Override
+  public InitialState initialState() {
+    return InitialState.BARE;
+  }
 
   @Override
   public void run(DrillContext context) {
@@ -52,19 +64,26 @@ final class AdoptDrill implements Drill {
       install(context);
       adopt(context, pi1);
       writer.awaitWrites();
-      context.check(processes(context).equals(before), "something restarted: " + processes(context));
+      context.check(
+          processes(context).equals(before), "something restarted: " + processes(context));
       context.log(pi1.outputWithin(TIMEOUT, "sh", "-c", DEPLOY));
-      context.await(TIMEOUT, "the new stack's file", () -> pi3.run("test", "-s", "/opt/docker/services/new/file").ok());
+      context.await(
+          TIMEOUT,
+          "the new stack's file",
+          () -> pi3.run("test", "-s", "/opt/docker/services/new/file").ok());
       approveAll(context, pi1);
       context.nodes().forEach(node -> checkProtected(context, node));
       reboot(context, pi3);
       writer.awaitWrites();
       writer.stop();
       context.nodes().forEach(node -> context.log(writer.verify(node)));
-      context.await(TIMEOUT, "the heal", () -> pi1.run("pcctl", "node", "safe", "pi2").ok());
+      context.await(
+          TIMEOUT, "the heal", () -> ClusterHealthCheck.problems(context.lab()).isEmpty());
       context.nodes().forEach(node -> context.log(writer.verify(node, HandBuiltLayout.BRICK)));
     }
-    context.check(!pi1.output("pcctl", "events").contains(EventType.INVALID_PLAN.code()), "a plan violated a safety rule");
+    context.check(
+        !pi1.output("pcctl", "events").contains(EventType.INVALID_PLAN.code()),
+        "a plan violated a safety rule");
   }
 
   private static List<String> processes(DrillContext context) {
@@ -84,11 +103,15 @@ final class AdoptDrill implements Drill {
 
   private static void adopt(DrillContext context, RealNode node) {
     CommandResult bootstrap = node.runWithin(TIMEOUT, "pcctl", "cluster", "bootstrap", "--yes");
-    context.check(!bootstrap.ok() && bootstrap.err().contains("pcctl cluster adopt"), "bootstrap did not point to adopt: " + bootstrap);
+    context.check(
+        !bootstrap.ok() && bootstrap.err().contains("pcctl cluster adopt"),
+        "bootstrap did not point to adopt: " + bootstrap);
     context.log(node.outputWithin(TIMEOUT, "pcctl", "cluster", "adopt", "--dry-run"));
     long start = System.nanoTime();
     CommandResult result = node.runWithin(TIMEOUT, "pcctl", "cluster", "adopt", "--yes");
-    context.log(result.out().substring(Math.max(0, result.out().indexOf("Cluster home created"))) + result.err());
+    context.log(
+        result.out().substring(Math.max(0, result.out().indexOf("Cluster home created")))
+            + result.err());
     context.check(result.ok(), "the adoption failed");
     context.log("adopted after %.0f s".formatted(DrillContext.secondsSince(start)));
     awaitHealthy(context, node);
@@ -96,7 +119,8 @@ final class AdoptDrill implements Drill {
 
   private static void awaitHealthy(DrillContext context, RealNode node) {
     try {
-      context.await(TIMEOUT, "a healthy cluster", () -> node.run("pcctl", "cluster", "status").ok());
+      context.await(
+          TIMEOUT, "a healthy cluster", () -> node.run("pcctl", "cluster", "status").ok());
     } finally {
       context.log(node.run("pcctl", "cluster", "status").out());
     }
@@ -104,10 +128,16 @@ final class AdoptDrill implements Drill {
 
   private static void approveAll(DrillContext context, RealNode node) {
     long start = System.nanoTime();
-    byte[] json = node.output("pcctl", "cluster", "approvals", "--output", "json").getBytes(StandardCharsets.UTF_8);
+    byte[] json =
+        node.output("pcctl", "cluster", "approvals", "--output", "json")
+            .getBytes(StandardCharsets.UTF_8);
     List<ApprovalList.Approval> approvals = JsonCodec.of(ApprovalList.class).read(json).approvals();
-    context.check(approvals.size() == 4, "expected three brick restarts and one GID change: " + approvals);
-    approvals.forEach(approval -> context.log(node.output("pcctl", "cluster", "approve", approval.id().value(), "--yes")));
+    context.check(
+        approvals.size() == 4, "expected three brick restarts and one GID change: " + approvals);
+    approvals.forEach(
+        approval ->
+            context.log(
+                node.output("pcctl", "cluster", "approve", approval.id().value(), "--yes")));
     context.await(TIMEOUT, "the approved changes", () -> isSettled(node));
     context.log("approved changes done after %.0f s".formatted(DrillContext.secondsSince(start)));
   }
@@ -115,24 +145,43 @@ final class AdoptDrill implements Drill {
   /** Returns true if the plan only lists unmanaged resources. */
   private static boolean isSettled(RealNode node) {
     CommandResult result = node.run("pcctl", "cluster", "plan", "--output", "json");
-    return Optional.of(result.out()).filter(json -> !json.isBlank())
+    return Optional.of(result.out())
+        .filter(json -> !json.isBlank())
         .map(json -> JsonCodec.of(PlanResponse.class).read(json.getBytes(StandardCharsets.UTF_8)))
-        .filter(plan -> plan.steps().isEmpty() && plan.waiting().stream().allMatch(wait -> wait.kind() == PlanResponse.Kind.UNMANAGED)).isPresent();
+        .filter(
+            plan ->
+                plan.steps().isEmpty()
+                    && plan.waiting().stream()
+                        .allMatch(wait -> wait.kind() == PlanResponse.Kind.UNMANAGED))
+        .isPresent();
   }
 
   private static void checkProtected(DrillContext context, RealNode node) {
-    String state = node.shell("findmnt -no OPTIONS /opt/docker; ss -Hltnp | grep glusterfsd; getent group docker");
-    context.check(state.matches("(?s).*nosuid,nodev.*:24[01]\\d\\d .*") && !state.contains(":1999:"), node + " has its old settings: " + state);
+    String state =
+        node.shell(
+            "findmnt -no OPTIONS /opt/docker; ss -Hltnp | grep glusterfsd; getent group docker");
+    context.check(
+        state.matches("(?s).*nosuid,nodev.*:24[01]\\d\\d .*") && !state.contains(":1999:"),
+        node + " has its old settings: " + state);
   }
 
   private static void reboot(DrillContext context, RealNode node) {
     long start = System.nanoTime();
     context.shutDown(node);
     context.boot(node.name());
-    context.await(TIMEOUT, "the old service to read the volume", () -> node.run("sh", "-c", "docker exec $(docker ps -q -f name=old_web) /usr/bin/busybox ls /data/config").ok());
+    context.await(
+        TIMEOUT,
+        "the old service to read the volume",
+        () ->
+            node.run(
+                    "sh",
+                    "-c",
+                    "docker exec $(docker ps -q -f name=old_web) /usr/bin/busybox ls /data/config")
+                .ok());
     context.await(TIMEOUT, "an empty plan", () -> isSettled(node));
     awaitHealthy(context, node);
     checkProtected(context, node);
-    context.log("rebooted %s: healthy after %.0f s".formatted(node, DrillContext.secondsSince(start)));
+    context.log(
+        "rebooted %s: healthy after %.0f s".formatted(node, DrillContext.secondsSince(start)));
   }
 }

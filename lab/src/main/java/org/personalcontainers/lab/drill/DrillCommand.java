@@ -62,7 +62,8 @@ public final class DrillCommand implements Callable<Integer> {
   /** These run only when they are named explicitly. */
   private static final List<Drill> LONG_DRILLS =
       List.of(
-          new AdoptDrill(), new BusyHealDrill(),
+          new AdoptDrill(),
+          new BusyHealDrill(),
           new BusyHourDrill(),
           new DeleteVolumeDrill(),
           new HealthyLoadDrill(),

@@ -151,9 +151,12 @@ final class ShellHost implements HostSystem {
             .formatted(mountPoint, options, servers.getFirst(), volume, mountPoint));
   }
 
-  @Override public DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) { return new DaemonResult.Rejected("the mount at " + mountPoint + " was not adopted"); }
+  @Override
+  public DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) {
+    return new DaemonResult.Rejected("the mount at " + mountPoint + " was not adopted");
+  }
 
-@Override
+  @Override
   public DaemonResult createStandardDirectories(HostPath mountPoint, VolumeSpec.Layout layout) {
     return run(
         "mountpoint -q %1$s; mkdir -p %1$s/config %1$s/logs; echo here > %1$s/logs/first; sync %1$s/logs/first"

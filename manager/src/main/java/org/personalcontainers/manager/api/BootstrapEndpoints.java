@@ -21,13 +21,18 @@ public record BootstrapEndpoints(
   public ApiRouter router() {
     return new ApiRouter(
         List.of(
-            ApiRoute.of(ApiEndpoints.PLAN_BOOTSTRAP, (_, body) -> toPreview(bootstrapper.dryRun(body.yaml()))),
-ApiRoute.of(ApiEndpoints.BOOTSTRAP, (request, body) -> create(request, body, false)),
-ApiRoute.of(ApiEndpoints.PLAN_ADOPTION, (_, body) -> toPreview(bootstrapper.dryRunAdoption(body.yaml()))),
-ApiRoute.of(ApiEndpoints.ADOPT, (request, body) -> create(request, body, true))));
+            ApiRoute.of(
+                ApiEndpoints.PLAN_BOOTSTRAP,
+                (_, body) -> toPreview(bootstrapper.dryRun(body.yaml()))),
+            ApiRoute.of(ApiEndpoints.BOOTSTRAP, (request, body) -> create(request, body, false)),
+            ApiRoute.of(
+                ApiEndpoints.PLAN_ADOPTION,
+                (_, body) -> toPreview(bootstrapper.dryRunAdoption(body.yaml()))),
+            ApiRoute.of(ApiEndpoints.ADOPT, (request, body) -> create(request, body, true))));
   }
 
-  private BootstrapMessages.Preview toPreview(Bootstrapper.DryRunResult result) { return switch (result) {
+  private BootstrapMessages.Preview toPreview(Bootstrapper.DryRunResult result) {
+    return switch (result) {
       case Bootstrapper.DryRunResult.Ready(
               String yaml,
               PlanningInput input,
@@ -38,7 +43,8 @@ ApiRoute.of(ApiEndpoints.ADOPT, (request, body) -> create(request, body, true)))
     };
   }
 
-  private BootstrapMessages.Result create(ApiRequest apiRequest, BootstrapMessages.Request body, boolean adopt)
+  private BootstrapMessages.Result create(
+      ApiRequest apiRequest, BootstrapMessages.Request body, boolean adopt)
       throws InterruptedException {
     boolean resumed = bootstrapper.hasCluster();
     return switch (adopt ? bootstrapper.adopt(body) : bootstrapper.bootstrap(body)) {

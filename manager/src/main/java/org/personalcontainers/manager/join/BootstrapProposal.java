@@ -42,7 +42,11 @@ import org.personalcontainers.transport.join.PreBootstrapState;
  * @param adopted the swarm and volumes to keep; empty for a bootstrap
  */
 record BootstrapProposal(
-    PreBootstrapState report, BootstrapCandidates candidates, ClusterSpec spec, String yaml, Optional<HandBuiltCluster> adopted) {
+    PreBootstrapState report,
+    BootstrapCandidates candidates,
+    ClusterSpec spec,
+    String yaml,
+    Optional<HandBuiltCluster> adopted) {
   /** The records of this many nodes fit into one commit. */
   private static final int MAX_NODES = 50;
 
@@ -56,9 +60,15 @@ record BootstrapProposal(
     try {
       PreBootstrapState report = agent.candidates();
       BootstrapCandidates candidates = BootstrapCandidates.of(report);
-      Optional<HandBuiltCluster> adopted = adopt ? Optional.of(HandBuiltCluster.observe(candidates)) : Optional.empty();
-String text = yaml.or(() -> adopted.map(cluster -> new AdoptedSpecBuilder(cluster).yaml(spec(candidates.yaml())))).orElseGet(candidates::yaml);
-return new BootstrapProposal(report, candidates, spec(text), text, adopted).validate();
+      Optional<HandBuiltCluster> adopted =
+          adopt ? Optional.of(HandBuiltCluster.observe(candidates)) : Optional.empty();
+      String text =
+          yaml.or(
+                  () ->
+                      adopted.map(
+                          cluster -> new AdoptedSpecBuilder(cluster).yaml(spec(candidates.yaml()))))
+              .orElseGet(candidates::yaml);
+      return new BootstrapProposal(report, candidates, spec(text), text, adopted).validate();
     } catch (IOException e) {
       throw BootstrapException.agentUnreachable(e);
     } catch (InvalidValueException invalid) {
@@ -122,7 +132,9 @@ return new BootstrapProposal(report, candidates, spec(text), text, adopted).vali
           "bootstrap with the managers only; the other nodes then join automatically");
     }
     spec.nodes().keySet().forEach(candidates::require);
-    checkAddresses(); adopted.ifPresent(cluster -> new AdoptionCheck(cluster, spec).run()); return this;
+    checkAddresses();
+    adopted.ifPresent(cluster -> new AdoptionCheck(cluster, spec).run());
+    return this;
   }
 
   /** A member sends no more join requests, so it can be reached only at its address in the spec. */
@@ -178,8 +190,13 @@ return new BootstrapProposal(report, candidates, spec(text), text, adopted).vali
                 .evaluate());
       }
     }
-    adopted.ifPresent(cluster -> results.removeIf(result -> HostChecks.LEFTOVER_CHECKS.contains(result.check()) && result.node().filter(cluster.members()::containsKey).isPresent()));
-return results;
+    adopted.ifPresent(
+        cluster ->
+            results.removeIf(
+                result ->
+                    HostChecks.LEFTOVER_CHECKS.contains(result.check())
+                        && result.node().filter(cluster.members()::containsKey).isPresent()));
+    return results;
   }
 
   /** Returns the observations that the nodes sent with their join requests. */
@@ -196,7 +213,9 @@ return results;
    * the swarm manager. If that node is already in a swarm, the planner chooses another.
    */
   Ledger ledger(ClusterId id) {
-    if (adopted.isPresent()) { return adopted.get().ledger(id, spec); }
+    if (adopted.isPresent()) {
+      return adopted.get().ledger(id, spec);
+    }
     Ledger empty = Ledger.empty(id).with(StorageTlsRecord.of(spec.storage().tls().orElse(false)));
     boolean isOutsideSwarm =
         parseObservation(candidates.require(candidates.self()).observation())

@@ -130,12 +130,18 @@ public final class Bootstrapper {
   }
 
   /** Validates a bootstrap without changing anything. */
-  public DryRunResult dryRun(Optional<String> yaml) { return dryRun(yaml, false); }
+  public DryRunResult dryRun(Optional<String> yaml) {
+    return dryRun(yaml, false);
+  }
 
-/** Validates an adoption without changing anything. */
-public DryRunResult dryRunAdoption(Optional<String> yaml) { return dryRun(yaml, true); }
+  /** Validates an adoption without changing anything. */
+  public DryRunResult dryRunAdoption(Optional<String> yaml) {
+    return dryRun(yaml, true);
+  }
 
-private synchronized DryRunResult dryRun(Optional<String> yaml, boolean adopt) { try { BootstrapProposal draft = draft(yaml, adopt);
+  private synchronized DryRunResult dryRun(Optional<String> yaml, boolean adopt) {
+    try {
+      BootstrapProposal draft = draft(yaml, adopt);
       String fullYaml = yaml.isPresent() ? draft.yaml() : ClusterYaml.print(draft.spec());
       ClusterState blank =
           ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
@@ -151,12 +157,17 @@ private synchronized DryRunResult dryRun(Optional<String> yaml, boolean adopt) {
   }
 
   /** Bootstraps the cluster, or resumes if it already exists. */
-  public Result bootstrap(BootstrapMessages.Request request) throws InterruptedException { return createOrResume(request, false); }
+  public Result bootstrap(BootstrapMessages.Request request) throws InterruptedException {
+    return createOrResume(request, false);
+  }
 
-/** Like a bootstrap, but keeps the swarm and the volumes that the nodes already have. */
-public Result adopt(BootstrapMessages.Request request) throws InterruptedException { return createOrResume(request, true); }
+  /** Like a bootstrap, but keeps the swarm and the volumes that the nodes already have. */
+  public Result adopt(BootstrapMessages.Request request) throws InterruptedException {
+    return createOrResume(request, true);
+  }
 
-private synchronized Result createOrResume(BootstrapMessages.Request request, boolean adopt) throws InterruptedException {
+  private synchronized Result createOrResume(BootstrapMessages.Request request, boolean adopt)
+      throws InterruptedException {
     try {
       Optional<ClusterState> existing = store.state();
       return existing.isPresent()
@@ -167,7 +178,8 @@ private synchronized Result createOrResume(BootstrapMessages.Request request, bo
     }
   }
 
-  private BootstrapProposal draft(Optional<String> yaml, boolean adopt) { BootstrapProposal draft = BootstrapProposal.of(agent, yaml, adopt);
+  private BootstrapProposal draft(Optional<String> yaml, boolean adopt) {
+    BootstrapProposal draft = BootstrapProposal.of(agent, yaml, adopt);
     List<String> unknown = UnknownSettingCheck.find(draft.yaml(), draft.spec().stacks().values());
     if (unknown.isEmpty()) {
       return draft;

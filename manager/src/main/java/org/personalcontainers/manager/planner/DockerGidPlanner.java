@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.planner;
 
-import org.personalcontainers.core.status.SwarmMembership;
-
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,6 +17,7 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.step.HostStep;
 
 /**
@@ -155,16 +154,26 @@ final class DockerGidPlanner implements ResourcePlanner {
           if (hasLocalVolume(input, node)) {
             builder.addWaiting(SUBJECT, node, localFilesConflict(gid, desired));
           } else {
-            builder.add(SUBJECT, new HostStep.SetDockerGid(node, desired, Optional.of(gid).filter(_ -> mayRunAdoptedServices(input, node))));
+            builder.add(
+                SUBJECT,
+                new HostStep.SetDockerGid(
+                    node,
+                    desired,
+                    Optional.of(gid).filter(_ -> mayRunAdoptedServices(input, node))));
           }
         });
   }
 
   private static boolean mayRunAdoptedServices(PlanningInput input, NodeName node) {
- return !input.ledger().adoptedBricks().isEmpty() && input.status(node).flatMap(status -> status.swarm().ifKnown()).filter(SwarmMembership.Inactive.class::isInstance).isEmpty();
-}
+    return !input.ledger().adoptedBricks().isEmpty()
+        && input
+            .status(node)
+            .flatMap(status -> status.swarm().ifKnown())
+            .filter(SwarmMembership.Inactive.class::isInstance)
+            .isEmpty();
+  }
 
-private static Reason localFilesConflict(GroupId gid, GroupId desired) {
+  private static Reason localFilesConflict(GroupId gid, GroupId desired) {
     return new Reason.Advisory(
         "files in local volumes use GID " + gid + ", but shared volumes use GID " + desired,
         "run \"groupmod -g "

@@ -95,12 +95,17 @@ final class OverlayNetworkPlanner implements ResourcePlanner {
     };
   }
 
-  /** cluster.yml cannot name a subnet that Docker chose, so the ingress default also accepts one. */
-private static boolean subnetMatches(Optional<Subnet> desired, Optional<Subnet> actual) {
- return desired.isEmpty() || desired.equals(actual) || (desired.get().equals(NetworkSpec.INGRESS_SUBNET) && actual.filter(Subnet.parse("10.0.0.0/8")::contains).isPresent());
-}
+  /**
+   * cluster.yml cannot name a subnet that Docker chose, so the ingress default also accepts one.
+   */
+  private static boolean subnetMatches(Optional<Subnet> desired, Optional<Subnet> actual) {
+    return desired.isEmpty()
+        || desired.equals(actual)
+        || (desired.get().equals(NetworkSpec.INGRESS_SUBNET)
+            && actual.filter(Subnet.parse("10.0.0.0/8")::contains).isPresent());
+  }
 
-private static boolean encryptionMatches(NetworkSpec.Encryption desired, boolean encrypted) {
+  private static boolean encryptionMatches(NetworkSpec.Encryption desired, boolean encrypted) {
     return switch (desired) {
       case AUTO -> true;
       case ON -> encrypted;

@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.spec;
 
-import org.personalcontainers.core.plan.AdoptedBrickCheck;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +9,7 @@ import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.plan.AdoptedBrickCheck;
 import org.personalcontainers.core.plan.StorageDriverChangeCheck;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -75,7 +74,8 @@ record ApplySpecChange(
    *     uses unknown stack settings
    */
   Proposal.Accepted validatedNextState(ClusterState state) {
-    StorageDriverChangeCheck.check(state.ledger(), state.spec(), yaml).or(() -> AdoptedBrickCheck.check(state.ledger(), spec))
+    StorageDriverChangeCheck.check(state.ledger(), state.spec(), yaml)
+        .or(() -> AdoptedBrickCheck.check(state.ledger(), spec))
         .ifPresent(
             problem -> {
               throw ApiException.unprocessable(

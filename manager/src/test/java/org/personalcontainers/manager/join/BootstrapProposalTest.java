@@ -34,7 +34,7 @@ final class BootstrapProposalTest {
 
   private IpAddress draftAddress(IpAddress address) {
     String yaml = "cluster: home\nnodes:\n  pi1: {address: \"%s\"}\n".formatted(address);
-    BootstrapProposal draft = BootstrapProposal.of(agent, Optional.of(yaml));
+    BootstrapProposal draft = BootstrapProposal.of(agent, Optional.of(yaml), false);
     return draft.spec().nodes().values().iterator().next().address();
   }
 

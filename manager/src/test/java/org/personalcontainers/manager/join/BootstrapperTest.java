@@ -116,6 +116,7 @@ class BootstrapperTest {
             false,
             false,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
 
     var ready =

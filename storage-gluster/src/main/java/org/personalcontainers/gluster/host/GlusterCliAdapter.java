@@ -1,10 +1,9 @@
 package org.personalcontainers.gluster.host;
 
-import java.util.SortedSet;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -218,6 +217,8 @@ public final class GlusterCliAdapter implements GlusterDaemon {
         : result;
   }
 
-/** Returns the volumes that had files in split-brain when they were last observed. */
-public SortedSet<VolumeName> splitBrainVolumes() { return healCounter().splitBrainVolumes(); }
+  /** Returns the volumes that had files in split-brain when they were last observed. */
+  public SortedSet<VolumeName> splitBrainVolumes() {
+    return healCounter().splitBrainVolumes();
+  }
 }

@@ -1,16 +1,15 @@
 package org.personalcontainers.gluster.host;
 
-import java.util.SortedSet;
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.health.StorageHealth.SplitBrain;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.CachedFact;
@@ -189,8 +188,10 @@ final class HealCounter {
         && GlusterErrors.isLockConflict(reason);
   }
 
-/** Returns the volumes in which the last inspection found split-brain. Runs no command. */
-SortedSet<VolumeName> splitBrainVolumes() {
- return activities.keySet().stream().filter(volume -> activity(volume).splitBrain() > 0).collect(Collectors.toCollection(TreeSet::new));
-}
+  /** Returns the volumes in which the last inspection found split-brain. Runs no command. */
+  SortedSet<VolumeName> splitBrainVolumes() {
+    return activities.keySet().stream()
+        .filter(volume -> activity(volume).splitBrain() > 0)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
 }

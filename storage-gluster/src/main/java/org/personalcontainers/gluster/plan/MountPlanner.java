@@ -58,7 +58,7 @@ final class MountPlanner {
           .ifPresent(state -> mounted.put(node, state));
     }
     new AdoptedMountPlanner(context, builder).plan(servers);
-if (!mounted.containsValue(MountState.READY)) {
+    if (!mounted.containsValue(MountState.READY)) {
       chooseTreeCreator(mounted).ifPresent(node -> createTree(node, context.spec()));
     }
   }

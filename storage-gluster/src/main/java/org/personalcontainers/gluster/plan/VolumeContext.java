@@ -1,7 +1,5 @@
 package org.personalcontainers.gluster.plan;
 
-import org.personalcontainers.core.status.HostStatus;
-
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
@@ -23,6 +21,7 @@ import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.VolumeId;
@@ -190,11 +189,14 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
   }
 
   /** Returns true until glusterd runs with the cluster's settings on every reachable member. */
-boolean isGlusterdRestartPending() {
- return pool.members().stream().flatMap(member -> input.status(member).stream()).flatMap(status -> status.host().ifKnown().stream()).anyMatch(host -> host.glusterd() != HostStatus.GlusterdUnit.CONFIGURED);
-}
+  boolean isGlusterdRestartPending() {
+    return pool.members().stream()
+        .flatMap(member -> input.status(member).stream())
+        .flatMap(status -> status.host().ifKnown().stream())
+        .anyMatch(host -> host.glusterd() != HostStatus.GlusterdUnit.CONFIGURED);
+  }
 
-boolean isCreation(Step step) {
+  boolean isCreation(Step step) {
     return step instanceof StorageStep.CreateVolume create && create.volume().equals(spec.name());
   }
 

@@ -145,10 +145,12 @@ final class VolumeRepairPlanner {
   /** Options come first, because they control which nodes can mount the volume. */
   private void planCommand(GlusterVolume actual) {
     SortedMap<String, String> missing = missingOptions(actual);
-if (!missing.isEmpty() && !context.input().ledger().adoptedBricks().isEmpty() && context.isGlusterdRestartPending()) {
-// An adoption restarts every glusterd, which could leave the members with different options.
-builder.addWaiting(context.subject(), new Reason.Prerequisite("glusterd to be configured"));
-} else if (!missing.isEmpty()) {
+    if (!missing.isEmpty()
+        && !context.input().ledger().adoptedBricks().isEmpty()
+        && context.isGlusterdRestartPending()) {
+      // An adoption restarts every glusterd, which could leave the members with different options.
+      builder.addWaiting(context.subject(), new Reason.Prerequisite("glusterd to be configured"));
+    } else if (!missing.isEmpty()) {
       command(coordinator -> options(coordinator, actual, missing)).ifPresent(this::addCommand);
     } else {
       new VolumeStartPlanner(context, created, builder).plan(actual, this::addCommand);

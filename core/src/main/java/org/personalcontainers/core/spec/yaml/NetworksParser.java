@@ -75,8 +75,13 @@ final class NetworksParser {
           only(Macvlan.class, Macvlan::addresses)
               .andThen(addresses -> addresses.filter(all -> !all.isEmpty())));
 
-  private static final SpecKey<NetworkName> CONFIG = KEYS.optionalKey("config", ScalarTypes.name("lan-range", NetworkName::new), only(Macvlan.class, Macvlan::config).andThen(config -> config.flatMap(Function.identity())));
-private static final List<String> OVERLAY_ONLY = List.of(ATTACHABLE.name(), ENCRYPTED.name());
+  private static final SpecKey<NetworkName> CONFIG =
+      KEYS.optionalKey(
+          "config",
+          ScalarTypes.name("lan-range", NetworkName::new),
+          only(Macvlan.class, Macvlan::config)
+              .andThen(config -> config.flatMap(Function.identity())));
+  private static final List<String> OVERLAY_ONLY = List.of(ATTACHABLE.name(), ENCRYPTED.name());
   private static final List<String> MACVLAN_ONLY =
       List.of(GATEWAY.name(), PARENT.name(), POOL.name(), ADDRESSES, CONFIG.name());
   private static final int MAX_NETWORKS = 200;
@@ -213,7 +218,8 @@ private static final List<String> OVERLAY_ONLY = List.of(ATTACHABLE.name(), ENCR
         fields.read(GATEWAY),
         fields.read(PARENT),
         fields.read(POOL),
-        addresses(fields), fields.read(CONFIG));
+        addresses(fields),
+        fields.read(CONFIG));
   }
 
   private SortedMap<SettingName, IpAddress> addresses(MappingReader network) {

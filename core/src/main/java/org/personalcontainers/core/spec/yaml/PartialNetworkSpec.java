@@ -39,7 +39,8 @@ sealed interface PartialNetworkSpec {
       Optional<IpAddress> gateway,
       Optional<InterfaceName> parent,
       Optional<Subnet> pool,
-      SortedMap<SettingName, IpAddress> addresses, Optional<NetworkName> config)
+      SortedMap<SettingName, IpAddress> addresses,
+      Optional<NetworkName> config)
       implements PartialNetworkSpec {
     @Override
     public NetworkSpec spec() {
@@ -49,7 +50,8 @@ sealed interface PartialNetworkSpec {
           gateway.orElseThrow(),
           parent.orElseThrow(),
           pool.orElseThrow(),
-          addresses, config);
+          addresses,
+          config);
     }
   }
 }

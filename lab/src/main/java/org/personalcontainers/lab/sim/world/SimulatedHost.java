@@ -330,9 +330,12 @@ final class SimulatedHost implements HostSystem {
   }
 
   /** Simulated machines have no mounts that were made by hand. */
-@Override public DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) { return new DaemonResult.Rejected("the mount at " + mountPoint + " was not adopted"); }
+  @Override
+  public DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) {
+    return new DaemonResult.Rejected("the mount at " + mountPoint + " was not adopted");
+  }
 
-@Override
+  @Override
   public DaemonResult createStandardDirectories(HostPath point, VolumeSpec.Layout tree) {
     Optional<SimMountUnit> unit = mounts.at(point);
     if (unit.isEmpty()) {

@@ -153,6 +153,8 @@ class StepPreconditionsTest {
         new StorageStep.RestorePeer(pi(1), new PeerId("unknown-peer"), PEER),
         new StorageStep.UnmountDirectory(pi(1), DOCKER, MOUNT_POINT, WorldFixture.ROOT),
         new StorageStep.SwitchMount(pi(1), DOCKER, MOUNT_POINT, WorldFixture.ROOT, List.of()),
+        new StorageStep.AdoptMount(pi(1), DOCKER, MOUNT_POINT, List.of()),
+        new StorageStep.CompleteAdoption(pi(1), DOCKER, MOUNT_POINT),
         new StorageStep.CreateBrick(
             pi(1), DOCKER, new BrickLocation(pi(1), WorldFixture.ROOT, 1, new BrickId("x"))),
         new StorageStep.MountVolume(
