@@ -142,6 +142,7 @@ storage:
 
       # The parent directory of the bricks, such as /gluster/volumes/docker/brick.1. For a separate
       # disk, add it to /etc/fstab with nofail; no brick is created while that disk is not mounted.
+      # Changing bricks, replicas, nodes or arbiter moves the data of a replicated volume.
       # Type: absolute path. Default: /gluster/volumes.
       bricks: /gluster/volumes
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.personalcontainers.agent.host.DirectorySpaceEndpoint;
 import org.personalcontainers.agent.host.MountRemover;
+import org.personalcontainers.agent.host.MountServerUpdater;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.status.DirectorySpace;
@@ -25,6 +26,10 @@ final class JobPrograms {
       case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
       case BackgroundJob.ChecksumBrick checksum -> BrickJobs.checksum(checksum, context);
       case BackgroundJob.IndexFiles index -> BrickJobs.index(index, context);
+      case BackgroundJob.SetMountServers servers -> {
+        new MountServerUpdater(Path.of("/"), context.runner()).update(servers);
+        yield "";
+      }
       case BackgroundJob.RestartGlusterd _ -> context.run("systemctl", "try-restart", "glusterd");
       case BackgroundJob.MeasureSpace(var directory) ->
           new String(

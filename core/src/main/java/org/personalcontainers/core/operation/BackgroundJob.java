@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
 
@@ -89,6 +90,19 @@ public sealed interface BackgroundJob {
     @Override
     public String description() {
       return "measure " + directory;
+    }
+  }
+
+  /** Changes the servers that a volume is mounted from at the next boot. Nothing is remounted. */
+  record SetMountServers(VolumeName volume, HostPath mountPoint, List<NodeName> servers)
+      implements BackgroundJob {
+    public SetMountServers {
+      servers = List.copyOf(servers);
+    }
+
+    @Override
+    public String description() {
+      return "update the mount unit of " + mountPoint;
     }
   }
 }

@@ -9,6 +9,7 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.NodeName;
@@ -53,10 +54,28 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
       return false;
     }
     if (bricks.get().matchesSpec()) {
-      return true;
+      return new BrickChangePlanner(bricks.get(), steps).updateMounts();
     }
     new BrickChangePlanner(bricks.get(), steps).plan();
     return false;
+  }
+
+  /** An unreachable node keeps its servers, and is mounted again if none of them responds. */
+  private boolean updateMounts() {
+    List<NodeName> servers = bricks.created().bricks().stream().map(BrickLocation::node).toList();
+    BackgroundJob job =
+        new BackgroundJob.SetMountServers(volume(), context().spec().mount(), servers);
+    String name =
+        "mount-" + volume() + "-" + bricks.created().highestNumber() + "-" + servers.size();
+    long running =
+        context().input().spec().nodes().keySet().stream()
+            .filter(node -> context().input().status(node).isPresent())
+            .filter(node -> steps.job(node, name, job) instanceof JobStatus.Running)
+            .count();
+    if (running > 0) {
+      steps.progress("updating the mount units", 0, 0);
+    }
+    return running == 0;
   }
 
   private void plan() {

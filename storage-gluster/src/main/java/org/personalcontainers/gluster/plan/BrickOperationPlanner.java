@@ -54,7 +54,8 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
               if (!bricks.matchesSpec()
                   && bricks.isRecorded(bricks.actual())
                   && input.ledger().operations().runningOn(name).isEmpty()
-                  && !isPartOfReplacement(bricks)) {
+                  && !isPartOfReplacement(bricks)
+                  && OperationTask.ReplicateVolume.unfinished(input.ledger(), name).isEmpty()) {
                 refusal(bricks)
                     .ifPresentOrElse(
                         reason -> builder.addWaiting(context.subject(), reason),
@@ -73,6 +74,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
         .anyMatch(
             operation ->
                 operation.task() instanceof OperationTask.ReplaceNode task
+                    && !task.bricks().isEmpty()
                     && bricks.layout().nodes().contains(task.newNode()));
   }
 
@@ -158,7 +160,8 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
   private boolean moveBricks(
       OperationSteps steps, OperationTask.ReplaceNode task, List<VolumeContext> volumes) {
     for (VolumeContext context : volumes) {
-      if (!BrickNodeSelector.of(input, context.spec()).contains(task.newNode())) {
+      if (task.bricks().isEmpty()
+          || !BrickNodeSelector.of(input, context.spec()).contains(task.newNode())) {
         continue;
       }
       Optional<Operation> other = input.ledger().operations().runningOn(context.spec().name());

@@ -32,6 +32,7 @@ final class SimJobs {
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
       case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
       case BackgroundJob.IndexFiles _ -> new JobStatus.Succeeded("");
+      case BackgroundJob.SetMountServers _ -> new JobStatus.Succeeded("");
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();
         yield new JobStatus.Succeeded("");
