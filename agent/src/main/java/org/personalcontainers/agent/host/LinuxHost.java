@@ -363,7 +363,7 @@ public final class LinuxHost implements HostSystem {
 
   @Override
   public DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) {
-    return apply(() -> mounts.completeAdoption(volume, mountPoint));
+    return attempt(() -> mounts.completeAdoption(volume, mountPoint));
   }
 
   @Override

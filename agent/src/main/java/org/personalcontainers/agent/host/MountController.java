@@ -351,7 +351,11 @@ final class MountController {
     };
   }
 
-  void completeAdoption(VolumeName volume, HostPath mountPoint) throws IOException {
+  DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint) throws IOException {
+    if (!adopter.isIncomplete(mountPoint)) {
+      return new DaemonResult.Rejected("the mount at " + mountPoint + " was not adopted");
+    }
     adopter.complete(volume, mountPoint);
+    return new DaemonResult.Done();
   }
 }

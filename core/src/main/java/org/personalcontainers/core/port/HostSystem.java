@@ -126,7 +126,10 @@ public interface HostSystem {
   DaemonResult switchMount(
       VolumeName volume, HostPath mountPoint, HostPath directory, List<NodeName> servers);
 
-  /** Gives an adopted mount the options of its unit, and stops this node's brick of the volume. */
+  /**
+   * Gives an adopted mount the options of its unit, and stops this node's brick of the volume.
+   * Rejected for any other mount.
+   */
   DaemonResult completeAdoption(VolumeName volume, HostPath mountPoint);
 
   /** Creates the standard directories. Rejected if nothing is mounted at the mount point. */

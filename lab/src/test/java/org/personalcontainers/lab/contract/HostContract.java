@@ -301,6 +301,12 @@ abstract class HostContract extends PortContract {
   }
 
   @Test
+  void completesAdoptionOnlyOfAdoptedMount() {
+    NodePorts node = nodes().fresh(1).getFirst();
+    assertRejected(() -> node.host().completeAdoption(DATA, MOUNT_POINT));
+  }
+
+  @Test
   void createsDirectoriesOnceVolumeIsMounted() {
     NodePorts node = nodes().fresh(1).getFirst();
     TreeSet<HostPath> expected =

@@ -87,7 +87,13 @@ final class VolumeRepairPlanner {
   private void checkDisks(BrickSet bricks) {
     ReplaceBrickPlanner replacer = new ReplaceBrickPlanner(bricks, builder);
     for (BrickLocation location : created.bricks()) {
-      if (!replacer.isBeingReplaced(location)
+      // A node stops reporting an adopted brick as soon as it is removed from the volume.
+      boolean justRemoved =
+          location.adoptedPath().isPresent()
+              && bricks.actual().bricks().stream()
+                  .noneMatch(brick -> context.isAt(brick, location));
+      if (!justRemoved
+          && !replacer.isBeingReplaced(location)
           && !bricks.isDiscarded(location)
           && bricks.successor(location).isPresent()) {
         checkDisk(location);
