@@ -49,6 +49,8 @@ final class HostStepExecutor {
               .map(bundle -> installCertificates(install, bundle))
               .orElseGet(
                   () -> StepResults.retry("the step request did not include the certificates"));
+      case HostStep.SuspendMount suspend ->
+          StepResults.from(host.suspendMount(suspend.volume(), suspend.mountPoint()));
       case HostStep.CreateStorageKey create -> StepResults.from(host.createStorageKey());
       case HostStep.InstallStorageCertificate install -> installStorageCertificate(install, status);
       case HostStep.SetStorageTls set

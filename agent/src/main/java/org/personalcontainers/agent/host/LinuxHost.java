@@ -51,6 +51,7 @@ public final class LinuxHost implements HostSystem {
   private final MacvlanHostInterfaces macvlan;
   private final GlusterdUnitConfigurer glusterd;
   private final GlusterTlsConfigurer glusterTls;
+  private final MountSuspender suspender;
   private final DockerGidConfigurer group;
   private final BrickDirectories bricks;
   private final MountController mounts;
@@ -76,6 +77,7 @@ public final class LinuxHost implements HostSystem {
     this.firewall = new NftablesFirewall(files, runner);
     this.macvlan = new MacvlanHostInterfaces(files, runner);
     this.glusterd = new GlusterdUnitConfigurer(files, runner);
+    this.suspender = new MountSuspender(files, runner);
     this.glusterTls = new GlusterTlsConfigurer(files, runner, InstantSource.system());
     this.group = new DockerGidConfigurer(files, runner);
     this.bricks = new BrickDirectories(files, runner);
@@ -240,6 +242,11 @@ public final class LinuxHost implements HostSystem {
   }
 
   @Override
+  public DaemonResult suspendMount(VolumeName volume, HostPath mountPoint) {
+    return apply(() -> suspender.suspend(volume, mountPoint));
+  }
+
+  @Override
   public DaemonResult createStorageKey() {
     return attempt(glusterTls::createKey);
   }
@@ -358,7 +365,12 @@ public final class LinuxHost implements HostSystem {
   }
 
   private DaemonResult mount(MountUnit unit) {
-    return attempt(() -> mounts.mount(unit));
+    DaemonResult result = attempt(() -> mounts.mount(unit));
+    if (result instanceof DaemonResult.Done
+        && unit.source() instanceof MountStatus.Source.Volume(var volume)) {
+      suspender.resume(volume);
+    }
+    return result;
   }
 
   @Override

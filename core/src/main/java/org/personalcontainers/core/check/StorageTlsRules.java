@@ -27,6 +27,8 @@ record StorageTlsRules(ValidationContext context, ViolationCollector violations)
       case HostStep.SetStorageTls set
           when ledger.storageTls().filter(tls -> tls.enabled() == set.enabled()).isEmpty() ->
           violations.add(PlanInvariant.NOT_IN_LEDGER, step, "the cluster has another TLS setting");
+      case HostStep.SuspendMount _ when !isSwitchRunning(!ledger.usesStorageTls()) ->
+          violations.add(PlanInvariant.UNAPPROVED, step, "no operation switches TLS");
       default -> {}
     }
   }
@@ -51,10 +53,14 @@ record StorageTlsRules(ValidationContext context, ViolationCollector violations)
 
   /** Without replicated volumes the switch interrupts nothing, so it needs no operation. */
   private boolean maySwitch(boolean enabled) {
-    OperationTask task = new OperationTask.SwitchStorageTls(enabled);
-    return context.ledger().operations().running().stream().anyMatch(it -> it.task().equals(task))
+    return isSwitchRunning(enabled)
         || (context.spec().storage().tls().equals(Optional.of(enabled))
             && context.ledger().volumes().values().stream()
                 .allMatch(VolumeRecord.Local.class::isInstance));
+  }
+
+  private boolean isSwitchRunning(boolean enabled) {
+    OperationTask task = new OperationTask.SwitchStorageTls(enabled);
+    return context.ledger().operations().running().stream().anyMatch(it -> it.task().equals(task));
   }
 }

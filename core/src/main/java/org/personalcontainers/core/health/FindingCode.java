@@ -46,6 +46,7 @@ public enum FindingCode {
   HEAL_STALLED(0),
   VOLUME_NOT_REPLICATED(0),
   DATABASE_ON_SHARED_VOLUME(0),
+  STORAGE_CERTIFICATE_EXPIRING(60),
 
   // Services and certificates
   SERVICE_DEGRADED(30),

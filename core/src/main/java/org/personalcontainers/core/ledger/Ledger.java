@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
@@ -141,6 +142,14 @@ public record Ledger(
 
   public boolean usesStorageTls() {
     return storageTls.filter(StorageTlsRecord::enabled).isPresent();
+  }
+
+  /**
+   * Returns whether an operation keeps the volumes unmounted in order to change the TLS setting.
+   */
+  public boolean isSwitchingStorageTls() {
+    OperationTask task = new OperationTask.SwitchStorageTls(!usesStorageTls());
+    return operations.running().stream().anyMatch(operation -> operation.task().equals(task));
   }
 
   /** Returns the common name of the node's storage certificate, if its key is recorded. */

@@ -37,7 +37,7 @@ public sealed interface OperationTask {
     return false;
   }
 
-  /** Turns TLS on or off for all of Gluster. It cannot be canceled, only switched back. */
+  /** Turns TLS on or off for all of Gluster. */
   record SwitchStorageTls(boolean enabled) implements OperationTask {
     @Override
     public String description() {
@@ -54,6 +54,12 @@ public sealed interface OperationTask {
     @Override
     public boolean cancelable() {
       return false;
+    }
+
+    /** In the last phase, canceling only starts the services without waiting for all mounts. */
+    @Override
+    public boolean cancelable(Ledger ledger) {
+      return ledger.usesStorageTls() == enabled;
     }
 
     @Override

@@ -12,15 +12,23 @@ import org.personalcontainers.core.step.StorageStep;
 /** Delays the Gluster steps that would fail or hang because a node's TLS setup is incomplete. */
 record StorageTlsPrerequisites(PlanningInput input) {
   Optional<Reason> findBlocker(Step step) {
-    if (!input.ledger().usesStorageTls()) {
+    if (input.ledger().storageTls().isEmpty()) {
       return Optional.empty();
+    }
+    if (step instanceof StorageStep.MountVolume mount
+        && mount.source() instanceof MountStatus.Source.Volume
+        && input.ledger().isSwitchingStorageTls()) {
+      return Optional.of(new Reason.Prerequisite("the TLS setting to be changed"));
     }
     Optional<NodeName> incomplete =
         switch (step) {
           case StorageStep.ProbePeer probe ->
               findIncomplete(probe.node()).or(() -> findIncomplete(probe.peer()));
           case StorageStep.PoolStep command ->
-              peers().filter(peer -> !isConfigured(peer)).findFirst();
+              Stream.concat(Stream.of(command.node()), peers())
+                  .filter(peer -> !isConfigured(peer))
+                  .findFirst();
+          case StorageStep.SwitchMount mount -> findIncomplete(mount.node());
           case StorageStep.MountVolume mount
               when mount.source() instanceof MountStatus.Source.Volume ->
               findIncomplete(mount.node());
@@ -35,6 +43,9 @@ record StorageTlsPrerequisites(PlanningInput input) {
     if (!isConfigured(node)) {
       return Optional.of(node);
     }
+    if (!input.ledger().usesStorageTls()) {
+      return Optional.empty();
+    }
     String name = certificate(node).orElseThrow().name();
     return peers()
         .filter(peer -> certificate(peer).filter(it -> !it.trusted().contains(name)).isPresent())
@@ -48,6 +59,12 @@ record StorageTlsPrerequisites(PlanningInput input) {
   }
 
   private boolean isConfigured(NodeName node) {
+    if (!input.ledger().usesStorageTls()) {
+      return input
+          .storageTls(node)
+          .filter(tls -> tls.key().isPresent() && tls.mode() != StorageTlsStatus.Mode.OFF)
+          .isEmpty();
+    }
     Optional<String> name = input.ledger().storageName(node);
     return input.storageTls(node).filter(tls -> tls.mode() == StorageTlsStatus.Mode.ON).isPresent()
         && certificate(node).filter(it -> name.equals(Optional.of(it.name()))).isPresent();

@@ -81,6 +81,11 @@ public interface HostSystem {
   DaemonResult setStorageTls(boolean enabled);
 
   /**
+   * Unmounts a replicated volume, and stops the containers that use it until it is mounted again.
+   */
+  DaemonResult suspendMount(VolumeName volume, HostPath mountPoint);
+
+  /**
    * Installs the bundle for the ingress and removes the previous one. Certificates persist across
    * reboots. Returns Busy if there are challenge responses to serve and Docker's bridge does not
    * exist yet.

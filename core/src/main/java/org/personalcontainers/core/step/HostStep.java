@@ -10,11 +10,13 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
@@ -289,6 +291,30 @@ public sealed interface HostStep extends NodeStep {
     public void predict(PredictedState state) {
       var installed = new StorageTlsStatus.Certificate(name, trusted, Instant.MAX, false);
       state.updateHost(node, host -> host.storageTls(tls -> tls.withCertificate(installed)));
+    }
+  }
+
+  /**
+   * Unmounts a replicated volume and stops the containers that use it, for an approved operation.
+   * They start again when the volume is mounted.
+   */
+  record SuspendMount(NodeName node, VolumeName volume, HostPath mountPoint) implements HostStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
+    }
+
+    @Override
+    public String action() {
+      return "unmount volume " + volume + " and stop the containers that use it";
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.update(
+          node,
+          status ->
+              status.withMounts(status.mounts().map(all -> SortedCopies.without(all, mountPoint))));
     }
   }
 

@@ -73,6 +73,8 @@ public final class DrillCommand implements Callable<Integer> {
           new HostileNetworkDrill(),
           new LostQuorumDrill(),
           new LostRaftLogsDrill(),
+          new SpoofedAddressDrill(),
+          new StorageTlsDrill(),
           new SingleManagerDrill());
 
   @Parameters(

@@ -21,6 +21,7 @@ import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.lab.sim.Deviation.Subject;
 
 /**
@@ -81,6 +82,15 @@ final class ConvergenceOracle {
           "the hosts file of " + node + " has no correct entry for " + other.name());
     }
     checkFirewall(subject, node, host);
+    spec.storage()
+        .tls()
+        .filter(_ -> isGluster())
+        .ifPresent(
+            enabled ->
+                expect(
+                    subject,
+                    host.storageTlsOrNone().mode() == StorageTlsStatus.Mode.of(enabled),
+                    "Gluster on " + node + " has the wrong TLS setting"));
     expect(
         subject,
         !isGluster() || host.glusterd() == HostStatus.GlusterdUnit.CONFIGURED,
@@ -157,6 +167,14 @@ final class ConvergenceOracle {
     String prefix = "volume " + volume.name() + " ";
     int arbiters = volume.arbiter().isPresent() ? 1 : 0;
     List<Brick> bricks = observed.bricks();
+    spec.storage()
+        .tls()
+        .ifPresent(
+            enabled ->
+                expect(
+                    subject,
+                    enabled == "on".equals(observed.options().get("server.ssl")),
+                    prefix + "has the wrong TLS setting"));
     expect(
         subject,
         observed.state() == GlusterVolume.State.STARTED,

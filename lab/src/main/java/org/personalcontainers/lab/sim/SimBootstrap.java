@@ -4,6 +4,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.ledger.StorageTlsRecord;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -134,10 +135,9 @@ final class SimBootstrap {
     }
     context.bootstrapped(clusterId);
     node.write(node.disk().withCluster(clusterId));
-    context
-        .store()
-        .bootstrap(
-            node, new StoreContent(voters(), ClusterState.initial(spec, Ledger.empty(clusterId))));
+    Ledger empty = Ledger.empty(clusterId);
+    Ledger ledger = spec.storage().tls().map(StorageTlsRecord::of).map(empty::with).orElse(empty);
+    context.store().bootstrap(node, new StoreContent(voters(), ClusterState.initial(spec, ledger)));
   }
 
   private SortedSet<NodeName> voters() {

@@ -121,6 +121,16 @@ sealed interface SpecEdit {
     }
   }
 
+  record StorageTlsSet(boolean enabled) implements SpecEdit {
+    @Override
+    public ClusterSpec applyTo(ClusterSpec spec) {
+      StorageSpec storage = spec.storage();
+      return spec.toBuilder()
+          .storage(new StorageSpec(storage.driver(), storage.volumes(), Optional.of(enabled)))
+          .build();
+    }
+  }
+
   private static ClusterSpec withNode(ClusterSpec spec, NodeSpec node) {
     TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(spec.nodes());
     nodes.put(node.name(), node);

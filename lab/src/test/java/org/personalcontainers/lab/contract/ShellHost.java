@@ -203,6 +203,11 @@ final class ShellHost implements HostSystem {
     throw unsupported();
   }
 
+  @Override
+  public DaemonResult suspendMount(VolumeName volume, HostPath mountPoint) {
+    throw unsupported();
+  }
+
   private static UnsupportedOperationException unsupported() {
     return new UnsupportedOperationException("not needed by the Gluster contract");
   }

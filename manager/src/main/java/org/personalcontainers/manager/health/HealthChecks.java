@@ -36,6 +36,7 @@ final class HealthChecks {
           new VersionHealthCheck(),
 
           // Volumes
+          new StorageCertificateHealthCheck(),
           new VolumeDataHealthCheck(),
           new VolumeHealthCheck(),
           new VolumeAdviceHealthCheck(),

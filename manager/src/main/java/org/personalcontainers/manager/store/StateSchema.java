@@ -12,7 +12,7 @@ public record StateSchema(List<Migration> migrations) {
   public static final StateSchema CURRENT =
       new StateSchema(
           List.of(
-              // 2: the ledger has operations.
+              // 2: the ledger has operations and the storage TLS setting.
               StoredDocument::content));
 
   static final DocumentName NAME = new DocumentName("schema");

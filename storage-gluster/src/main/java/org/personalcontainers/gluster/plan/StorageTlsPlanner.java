@@ -21,6 +21,7 @@ public final class StorageTlsPlanner implements ResourcePlanner {
 
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
+    new StorageTlsSwitchPlanner(input, builder).plan();
     if (input.spec().storage().driver() != StorageSpec.Driver.GLUSTER && !hasVolumes(input)) {
       return;
     }

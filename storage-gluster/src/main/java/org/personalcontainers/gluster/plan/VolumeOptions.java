@@ -38,7 +38,7 @@ final class VolumeOptions {
     options.put("network.ping-timeout", "5");
     // Writing to a single remaining brick would cause split-brain.
     options.put("cluster.quorum-type", "auto");
-    if (input.ledger().usesStorageTls()) {
+    if (input.ledger().usesStorageTls() && !input.ledger().isSwitchingStorageTls()) {
       options.putAll(tls(input, true));
     }
     return SortedCopies.copy(options);

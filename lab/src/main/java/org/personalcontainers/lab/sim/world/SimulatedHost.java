@@ -226,6 +226,11 @@ final class SimulatedHost implements HostSystem {
         });
   }
 
+  @Override
+  public DaemonResult suspendMount(VolumeName volume, HostPath point) {
+    return write("unmount of " + point, () -> mounts.unmount(point));
+  }
+
   private DaemonResult writeStorageTls(String description, UnaryOperator<StorageTlsStatus> change) {
     return write(
         description, () -> machine.disks().storageTls = change.apply(machine.disks().storageTls));

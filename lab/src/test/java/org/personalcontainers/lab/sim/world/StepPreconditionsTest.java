@@ -80,6 +80,7 @@ class StepPreconditionsTest {
         new HostStep.WriteMacvlanRoutes(pi(1), List.of()),
         new HostStep.ConfigureGlusterd(pi(1)),
         new HostStep.CreateStorageKey(pi(1)),
+        new HostStep.SuspendMount(pi(1), DOCKER, MOUNT_POINT),
         new HostStep.InstallStorageCertificate(pi(1), "another-key", "pi1", new TreeSet<>()),
         new HostStep.SetStorageTls(pi(1), true),
         new HostStep.ConfigureInternalIngress(pi(1), Optional.empty()),
