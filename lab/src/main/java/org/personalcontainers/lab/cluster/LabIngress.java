@@ -37,6 +37,12 @@ public final class LabIngress {
     lab.nodes().forEach(node -> images.forEach(node::load));
   }
 
+  /** Loads only {@link #PODINFO}. */
+  public void loadApp(ProgressReporter progress) {
+    Path image = ImageStore.of(LabHome.fromEnvironment(), progress).archive("stefanprodan/podinfo");
+    lab.nodes().forEach(node -> node.load(image));
+  }
+
   public void loadIfMissing(ProgressReporter progress) {
     if (!lab.nodes().stream()
         .allMatch(node -> node.run("docker", "image", "inspect", PODINFO).ok())) {

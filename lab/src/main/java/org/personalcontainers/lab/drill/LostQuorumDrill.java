@@ -1,7 +1,6 @@
 package org.personalcontainers.lab.drill;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,10 +11,8 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.cluster.LabIngress;
-import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
-import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.real.RealNode;
 
 /**
@@ -61,9 +58,7 @@ final class LostQuorumDrill implements Drill {
   @Override
   public void run(DrillContext context) {
     RealNode survivor = context.node(SURVIVOR);
-    Path image =
-        ImageStore.of(LabHome.fromEnvironment(), context::log).archive("stefanprodan/podinfo");
-    context.nodes().forEach(node -> node.load(image));
+    new LabIngress(context.lab()).loadApp(context::log);
     survivor.outputWithin(
         TIMEOUT,
         "sh",
