@@ -163,7 +163,9 @@ final class GlusterPoolStepExecutor {
         existing == null
             ? gluster.createFromDirectory(step.volume(), step.directory())
             : new DaemonResult.Done();
-    if (result instanceof DaemonResult.Done) {
+    boolean hasOptions =
+        existing != null && existing.options().entrySet().containsAll(step.options().entrySet());
+    if (result instanceof DaemonResult.Done && !hasOptions) {
       result = gluster.set(step.volume(), step.options());
     }
     return StepResults.from(

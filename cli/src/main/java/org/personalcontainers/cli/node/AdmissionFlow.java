@@ -21,6 +21,7 @@ import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.json.JsonCodec;
 import picocli.CommandLine.ParseResult;
 
@@ -72,13 +73,22 @@ record AdmissionFlow(
         watchResult = watch.awaitBriefly(UnreachableRetry.call(console, () -> revision(client)));
       }
       return switch (followUp) {
-        case WATCH -> ExitCode.SUCCESS;
+        case WATCH -> offerReplication(client, console);
         case REQUEST_APPROVALS ->
             new ReplacementApprovalPrompt(
                     pendingNode.name(), new ApprovalPrompt(client, args, console), format)
                 .resolve(watchResult);
       };
     }
+  }
+
+  /** The plan has this advice from the third node on. */
+  private static ExitCode offerReplication(ApiClient client, CliConsole console) {
+    UnreachableRetry.call(console, () -> client.send(ApiEndpoints.GET_STATUS)).waiting().stream()
+        .map(PlanResponse.Wait::text)
+        .filter(text -> text.contains("pcctl volume replicate"))
+        .forEach(console::warn);
+    return ExitCode.SUCCESS;
   }
 
   private ExitCode finishWithoutWaiting(ApiClient client, CliConsole console) {

@@ -18,6 +18,10 @@ public final class VolumeCommands implements CommandGroup {
 
   @Override
   public List<CliCommand> commands() {
-    return List.of(new VolumeListCommand(), new VolumeStatusCommand(), new VolumeRemoveCommand());
+    return List.of(
+        new VolumeListCommand(),
+        new VolumeStatusCommand(),
+        new VolumeReplicateCommand(),
+        new VolumeRemoveCommand());
   }
 }

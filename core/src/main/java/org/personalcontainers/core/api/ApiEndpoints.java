@@ -188,6 +188,15 @@ public final class ApiEndpoints {
       declare("GET", "/v1/networks", "List the networks in the spec")
           .role(VIEWER)
           .returns(NetworkList.class);
+  public static final ApiEndpoint<ReplicationPlan.Request, ReplicationPlan> REPLICATE_VOLUME =
+      declare(
+              "POST",
+              "/v1/volumes/{volume}/replicate",
+              "Start an operation that turns a local volume into a replicated one")
+          .role(ADMIN)
+          .parameters(ApiParameters.VOLUME, DRY_RUN)
+          .body(ReplicationPlan.Request.class)
+          .returns(ReplicationPlan.class);
   public static final ApiEndpoint<NoBody, VolumeList> LIST_VOLUMES =
       declare("GET", "/v1/volumes", "List the volumes in the spec, with their bricks and mounts")
           .role(VIEWER)

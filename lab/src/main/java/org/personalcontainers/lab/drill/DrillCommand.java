@@ -65,6 +65,8 @@ public final class DrillCommand implements Callable<Integer> {
           new AdoptDrill(),
           new BusyHealDrill(),
           new BusyHourDrill(),
+          new GrowDrill(false),
+          new GrowDrill(true),
           new DeleteVolumeDrill(),
           new HealthyLoadDrill(),
           new KilledBootstrapDrill(),

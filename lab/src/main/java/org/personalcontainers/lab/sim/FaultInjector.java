@@ -99,7 +99,8 @@ final class FaultInjector {
       case ScenarioEvent.SecondBootstrap bootstrap -> true;
       case ScenarioEvent.Edited edited -> true;
       case ScenarioEvent.Approved approved -> true;
-      case ScenarioEvent.MajorityLost _, ScenarioEvent.Recovered _ -> true;
+      case ScenarioEvent.MajorityLost _, ScenarioEvent.Recovered _, ScenarioEvent.Replicated _ ->
+          true;
     };
   }
 
@@ -157,6 +158,7 @@ final class FaultInjector {
       case ScenarioEvent.ManualChange manual -> change(manual);
       case ScenarioEvent.Edited edited -> operator.edit(edited.edit());
       case ScenarioEvent.Approved approved -> operator.approveAll();
+      case ScenarioEvent.Replicated replicated -> operator.replicate(replicated);
       case ScenarioEvent.MajorityLost lost -> loseMajority(lost);
       case ScenarioEvent.Recovered recovered -> operator.recover(recovered);
     }

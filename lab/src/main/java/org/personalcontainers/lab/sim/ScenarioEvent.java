@@ -2,6 +2,7 @@ package org.personalcontainers.lab.sim;
 
 import java.util.SortedSet;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.world.SimDaemon;
 
@@ -73,6 +74,9 @@ sealed interface ScenarioEvent {
 
   /** The operator edits the spec. */
   record Edited(SpecEdit edit) implements ScenarioEvent {}
+
+  /** The operator replicates a local volume with the files of the source. */
+  record Replicated(VolumeName volume, NodeName source) implements ScenarioEvent {}
 
   /** The operator grants all pending approvals. */
   record Approved() implements ScenarioEvent {}

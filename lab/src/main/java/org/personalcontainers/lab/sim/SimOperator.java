@@ -7,14 +7,20 @@ import java.util.TreeSet;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
+import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.manager.history.ReplicationYamlEditor;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.spec.SpecUpdater;
 
 /** The simulated operator, who bootstraps the cluster, edits the spec and grants approvals. */
 final class SimOperator {
@@ -101,6 +107,38 @@ final class SimOperator {
     }
     ClusterSpec newer = edit.applyTo(state.spec());
     return newer.equals(state.spec()) ? state : state.withSpec(newer);
+  }
+
+  /** Asks again until a leader has started the operation. */
+  void replicate(ScenarioEvent.Replicated event) {
+    if (context
+        .store()
+        .newest()
+        .filter(content -> content.state().spec().storage().driver() == StorageSpec.Driver.GLUSTER)
+        .isEmpty()) {
+      context.leader().ifPresent(leader -> leader.request(state -> replicated(state, event)));
+      context.timeline().after(RETRY_INTERVAL, () -> replicate(event));
+    }
+  }
+
+  private static ClusterState replicated(ClusterState state, ScenarioEvent.Replicated event) {
+    if (!(state.ledger().volumes().get(event.volume()) instanceof VolumeRecord.Local local)
+        || local.created().size() < state.spec().nodes().size()
+        || state.ledger().operations().runningOn(event.volume()).isPresent()) {
+      return state;
+    }
+    TreeMap<NodeName, HostPath> directories = new TreeMap<>();
+    local.created().forEach((node, directory) -> directories.put(node, directory.path()));
+    ClusterState next =
+        state.withSpec(
+            SpecUpdater.parseSpec(
+                ReplicationYamlEditor.edit(
+                    ClusterYaml.print(state.spec()), state.spec(), event.volume(), 3)));
+    OperationTask task =
+        new OperationTask.ReplicateVolume(event.volume(), event.source(), directories);
+    Ledger ledger = next.ledger();
+    return next.with(
+        ledger.with(ledger.operations().withStarted(task, "operator", ledger.revision())));
   }
 
   /** Grants every approval that the leader's last plan requests. */

@@ -32,6 +32,7 @@ import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.recovery.ClusterRecovery;
 import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.registry.RegistryLogins;
+import org.personalcontainers.manager.spec.VolumeReplicationService;
 import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.StackTaskLookup;
@@ -110,6 +111,13 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new EventEndpoints(context).all());
     routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new OperationEndpoints(context).all());
+    VolumeReplicationService replication =
+        new VolumeReplicationService(context, dependencies.agents());
+    routes.add(
+        ApiRoute.of(
+            ApiEndpoints.REPLICATE_VOLUME,
+            (request, body) ->
+                replication.replicate(request, request.path(ApiParameters.VOLUME), body.from())));
     routes.add(new NodeSafetyEndpoint(context, dependencies.tasks(), dependencies.self()).route());
     routes.addAll(new SpecEndpoints(context).all());
     ClusterRecovery recovery =

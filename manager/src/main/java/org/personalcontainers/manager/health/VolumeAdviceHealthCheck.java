@@ -12,7 +12,11 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
   public void check(HealthInput input, FindingCollector findings) {
     int nodes = input.cluster().spec().nodes().size();
     for (VolumeState volume : VolumeState.all(input)) {
-      if (nodes >= NODES_FOR_REPLICATION && (volume.isLocal() || volume.bricks().size() == 1)) {
+      boolean isChanging =
+          input.cluster().ledger().operations().runningOn(volume.name()).isPresent();
+      if (nodes >= NODES_FOR_REPLICATION
+          && !isChanging
+          && (volume.isLocal() || volume.bricks().size() == 1)) {
         findings.add(
             FindingCode.VOLUME_NOT_REPLICATED,
             Severity.INFO,
@@ -20,8 +24,9 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
             ("Volume \"%s\" is not replicated, although the cluster has %d nodes. Each file exists"
                     + " on only one node.")
                 .formatted(volume.name(), nodes),
-            "A volume cannot be converted yet. To add a replicated one, set storage.driver to"
-                + " gluster and add a volume with: pcctl cluster edit");
+            volume.isLocal()
+                ? "To replicate it, run: pcctl volume replicate " + volume.name()
+                : "To replicate it, set replicas: 3 with: pcctl cluster edit");
       }
       if (nodes < NODES_FOR_REPLICATION && !volume.isLocal() && volume.bricks().size() == 1) {
         findings.add(

@@ -79,6 +79,11 @@ public final class NodeYamlEditor {
         .orElse(printed);
   }
 
+  /** Returns the text with the storage driver set. The caller must parse it again. */
+  static String withDriver(String yaml, StorageSpec.Driver driver) {
+    return new NodeYamlEditor(yaml.lines().toList(), new NodeName("unused")).with(driver);
+  }
+
   /** Sets the driver explicitly, because its default depends on the number of nodes. */
   private String with(StorageSpec.Driver driver) {
     String entry = "driver: " + lowerCase(driver);

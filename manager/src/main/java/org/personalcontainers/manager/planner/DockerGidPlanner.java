@@ -8,6 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -43,8 +45,7 @@ final class DockerGidPlanner implements ResourcePlanner {
   }
 
   /**
-   * A volume that was created as a local volume stays local, even if the storage driver has
-   * changed.
+   * A local volume stays local until the operator replicates it, whatever the storage driver is.
    */
   private static boolean sharesFiles(PlanningInput input) {
     return input.spec().storage().driver() == StorageSpec.Driver.GLUSTER
@@ -78,6 +79,11 @@ final class DockerGidPlanner implements ResourcePlanner {
       PlanningInput input, SortedMap<NodeName, GroupId> gids) {
     TreeMap<NodeName, GroupId> owners = new TreeMap<>(gids);
     owners.keySet().removeIf(node -> !ownsFiles(input, node));
+    for (Operation operation : input.ledger().operations().running()) {
+      if (owners.isEmpty() && operation.task() instanceof OperationTask.ReplicateVolume task) {
+        return Optional.ofNullable(gids.get(task.source()));
+      }
+    }
     if (owners.isEmpty()) {
       owners.putAll(gids);
       owners.keySet().removeIf(node -> !hasLocalVolume(input, node));

@@ -27,18 +27,25 @@ public record BrickLayout(VolumeSpec spec, List<NodeName> replicaNodes) {
    * bricks go to pool members first.
    */
   public static BrickLayout of(PlanningInput input, VolumeSpec spec, VolumeRecord.Created created) {
+    return of(
+        input,
+        spec,
+        Stream.concat(created.bricks().stream(), created.brickChanges().adding().stream())
+            .map(BrickLocation::node)
+            .toList());
+  }
+
+  /** Returns the layout for a volume that has bricks on the given nodes. */
+  public static BrickLayout of(PlanningInput input, VolumeSpec spec, List<NodeName> current) {
     if (!spec.nodes().isEmpty()) {
       return new BrickLayout(spec, spec.nodes());
     }
-    Stream<NodeName> current =
-        Stream.concat(created.bricks().stream(), created.brickChanges().adding().stream())
-            .map(BrickLocation::node);
     Stream<NodeName> others =
         input.spec().nodes().keySet().stream()
             .sorted(Comparator.comparing(node -> !input.ledger().peers().containsKey(node)));
     return new BrickLayout(
         spec,
-        Stream.concat(current, others)
+        Stream.concat(current.stream(), others)
             .map(node -> successor(input, node))
             .filter(node -> !spec.arbiter().equals(Optional.of(node)))
             .distinct()

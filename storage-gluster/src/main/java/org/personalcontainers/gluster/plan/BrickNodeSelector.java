@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
@@ -20,7 +21,10 @@ final class BrickNodeSelector {
         BrickLayout layout = BrickLayout.of(input, volume, created);
         yield layout.hasEnoughNodes() ? layout.nodes() : nodes(created.bricks());
       }
-      case VolumeRecord.Local local -> List.of();
+      case VolumeRecord.Local local ->
+          OperationTask.ReplicateVolume.unfinished(input.ledger(), volume.name())
+              .map(task -> BrickLayout.of(input, volume, List.of(task.source())).nodes())
+              .orElse(List.of());
     };
   }
 

@@ -16,6 +16,7 @@ public final class GlusterPlanner implements ResourcePlanner {
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
     reportUnlisted(input, builder);
+    ReplicationPlanner.failAbandoned(input, builder);
     List<VolumeSpec> volumes =
         input.spec().storage().volumes().values().stream()
             .filter(volume -> isReplicated(input, volume))
@@ -38,7 +39,7 @@ public final class GlusterPlanner implements ResourcePlanner {
         planVolume(context, builder);
         available.add(context);
       }
-      new MountPlanner(input, builder).plan(context);
+      new MountPlanner(input, builder).plan(context, ReplicationPlanner.plan(context, builder));
     }
     new BrickOperationPlanner(input, pool, builder).plan(available);
     contexts.forEach(context -> heal(context, builder));
@@ -69,7 +70,7 @@ public final class GlusterPlanner implements ResourcePlanner {
           new VolumeCreationPlanner(context, builder).createPending(pending);
       case VolumeRecord.Created created ->
           new VolumeRepairPlanner(context, created, builder).plan();
-      case VolumeRecord.Local local -> builder.addWaiting(context.subject(), alreadyLocal());
+      case VolumeRecord.Local local -> {}
     }
   }
 
@@ -79,16 +80,5 @@ public final class GlusterPlanner implements ResourcePlanner {
         instanceof VolumeRecord.Created created) {
       new VolumeRepairPlanner(context, created, builder).heal();
     }
-  }
-
-  /**
-   * This is only a warning: the docker volume is always in the spec, and a user who adds a shared
-   * volume keeps it.
-   */
-  private static Reason alreadyLocal() {
-    return new Reason.Advisory(
-        "the volume was created as a local directory on each node, but cluster.yml configures it as"
-            + " replicated",
-        "add a volume with a new name to cluster.yml for shared files");
   }
 }

@@ -41,7 +41,7 @@ public final class LocalVolumePlanner implements ResourcePlanner {
     }
   }
 
-  /** A volume that was created as local stays local, even if the cluster has grown. */
+  /** A volume that was created as local stays local until the operator replicates it. */
   private static boolean isLocal(PlanningInput input, VolumeSpec volume) {
     return input.spec().storage().driver() == StorageSpec.Driver.LOCAL
         || input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Local;
@@ -71,15 +71,20 @@ public final class LocalVolumePlanner implements ResourcePlanner {
      */
     private boolean isExpectedToBeShared() {
       PlanningInput input = context.input();
-      return input.spec().storage().driver() == StorageSpec.Driver.LOCAL
-          && input.spec().nodes().size() >= MIN_NODES_FOR_REPLICATION
-          && input.ledger().volumes().get(context.spec().name()) instanceof VolumeRecord.Local;
+      return (input.spec().nodes().size() >= MIN_NODES_FOR_REPLICATION
+              || input.spec().storage().driver() == StorageSpec.Driver.GLUSTER)
+          && input.ledger().volumes().get(context.spec().name()) instanceof VolumeRecord.Local
+          && !isBeingReplicated();
+    }
+
+    private boolean isBeingReplicated() {
+      return context.input().ledger().operations().runningOn(context.spec().name()).isPresent();
     }
 
     private Reason notShared() {
       return new Reason.Advisory(
           "the volume is local: each node has its own directory, and files are not shared",
-          "set storage.driver to gluster in cluster.yml and add another volume for shared files");
+          "run: pcctl volume replicate " + context.spec().name());
     }
 
     private void plan(NodeStatus status) {
@@ -104,7 +109,7 @@ public final class LocalVolumePlanner implements ResourcePlanner {
         maintain(status, created);
       } else if (pending != null) {
         createPending(status.node(), pending);
-      } else {
+      } else if (!isBeingReplicated()) {
         recordPending(status.node());
       }
     }

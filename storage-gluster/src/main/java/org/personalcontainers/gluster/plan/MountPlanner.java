@@ -3,12 +3,14 @@ package org.personalcontainers.gluster.plan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -38,14 +40,21 @@ final class MountPlanner {
   /**
    * Mounts a replicated volume on every node once it is running. One node creates the directory
    * tree.
+   *
+   * @param excluded the nodes whose mounts an operation is changing
    */
-  void plan(VolumeContext context) {
+  void plan(VolumeContext context, Set<NodeName> excluded) {
     if (!(input.ledger().volumes().get(context.spec().name())
         instanceof VolumeRecord.Created created)) {
       return;
     }
     Optional<Reason> volumeBlocker = findBlocker(context, created);
-    List<NodeName> servers = created.bricks().stream().map(BrickLocation::node).toList();
+    // The mount keeps its servers, so those of a volume that is being replicated include the future
+    // bricks.
+    List<NodeName> servers =
+        OperationTask.ReplicateVolume.unfinished(input.ledger(), context.spec().name()).isPresent()
+            ? BrickNodeSelector.of(input, context.spec())
+            : created.bricks().stream().map(BrickLocation::node).toList();
     MountPrerequisites prerequisites = new MountPrerequisites(context, servers);
     Function<NodeStatus, Optional<Reason>> blocker =
         status -> volumeBlocker.or(() -> prerequisites.findBlocker(status));
@@ -54,6 +63,7 @@ final class MountPlanner {
     for (NodeName node : input.spec().nodes().keySet()) {
       input
           .status(node)
+          .filter(_ -> !excluded.contains(node))
           .map(status -> mount(status, context.spec(), source, servers, blocker))
           .ifPresent(state -> mounted.put(node, state));
     }
@@ -80,7 +90,7 @@ final class MountPlanner {
   }
 
   /** Without a majority of bricks a mount hangs. It recovers by itself when the bricks return. */
-  private static Optional<Reason> findBlocker(VolumeContext context, VolumeRecord.Created created) {
+  static Optional<Reason> findBlocker(VolumeContext context, VolumeRecord.Created created) {
     Optional<GlusterVolume> actual =
         context.observed().filter(volume -> volume.id().equals(created.id()));
     if (actual.isEmpty() || actual.get().state() != GlusterVolume.State.STARTED) {

@@ -1,0 +1,190 @@
+package org.personalcontainers.cli.volume;
+
+import java.io.PrintStream;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.personalcontainers.cli.change.ConfirmationPrompt;
+import org.personalcontainers.cli.change.SpecChangeFlow;
+import org.personalcontainers.cli.client.ApiClient;
+import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.command.CliCommand;
+import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.operation.OperationWatcher;
+import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.cli.output.TerminalSanitizer;
+import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.ByteSizes;
+import org.personalcontainers.core.api.ReplicationPlan;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.DirectoryContents;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code pcctl volume replicate}. */
+final class VolumeReplicateCommand implements CliCommand {
+  private static final String FROM = "--from";
+
+  @Override
+  public String name() {
+    return "replicate";
+  }
+
+  @Override
+  public String summary() {
+    return "Turn a local volume into a replicated one";
+  }
+
+  @Override
+  public CommandSpec spec() {
+    return SpecChangeFlow.helpPage(
+            this,
+            "pcctl volume replicate VOLUME [--from NODE] [OPTIONS]",
+            List.of(
+                "Copies one node's files to two other nodes, and compares their checksums. The",
+                "services that use the volume restart once, and can then run on any node.",
+                "No file is deleted."),
+            List.of(
+                "pcctl volume replicate docker --dry-run",
+                "pcctl volume replicate docker",
+                "pcctl volume replicate docker --from pi1"))
+        .addPositional(
+            PositionalParamSpec.builder()
+                .paramLabel("VOLUME")
+                .arity("1")
+                .required(true)
+                .type(String.class)
+                .description("Name of the volume")
+                .build())
+        .addOption(
+            OptionSpec.builder(FROM)
+                .paramLabel("NODE")
+                .type(String.class)
+                .description("Replicate this node's files; required if several nodes have files")
+                .build());
+  }
+
+  @Override
+  public ExitCode run(ParseResult args, CliConsole console) {
+    VolumeName volume = new VolumeName(args.matchedPositionalValue(0, ""));
+    Optional<NodeName> from =
+        Optional.of(args.matchedOptionValue(FROM, ""))
+            .filter(name -> !name.isEmpty())
+            .map(NodeName::new);
+    var call = ApiEndpoints.REPLICATE_VOLUME.with(ApiParameters.VOLUME, volume);
+    OutputFormat format = OutputFormat.of(args);
+    boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
+    try (ApiClient client = new EndpointResolver(console).manager(args)) {
+      ReplicationPlan plan =
+          client.send(
+              call.with(ApiParameters.DRY_RUN, true).withBody(new ReplicationPlan.Request(from)));
+      if (dryRun || format == OutputFormat.TABLE) {
+        print(plan, console.out(), format);
+      } else {
+        print(plan, console.err(), OutputFormat.TABLE);
+      }
+      if (plan.source().isEmpty()) {
+        throw CliException.invalidInput(
+            ("several nodes have files in volume \"%s\", and only one node's files can be replicated; nothing was changed\n"
+                    + "Choose a node with: %s. The other directories are kept.")
+                .formatted(
+                    volume,
+                    client.withContext("pcctl volume replicate " + volume + " --from NODE")));
+      }
+      if (dryRun) {
+        return ExitCode.SUCCESS;
+      }
+      if (ConfirmationPrompt.confirm("Replicate volume \"" + volume + "\"?", args, console)
+          == ConfirmationPrompt.Choice.NO) {
+        return ExitCode.FAILURE;
+      }
+      ReplicationPlan started =
+          client.send(call.withBody(new ReplicationPlan.Request(plan.source())));
+      if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
+        TextTable hint =
+            new TextTable(
+                List.of(
+                    List.of(
+                        "To follow it, run: "
+                            + client.withContext(
+                                "pcctl operation show "
+                                    + started.operation().orElseThrow()
+                                    + " --watch"))));
+        new ResponseOutput<>(JsonCodec.of(ReplicationPlan.class), started, List.of(hint))
+            .print(console.out(), format);
+        return ExitCode.SUCCESS;
+      }
+      return new OperationWatcher(client, args, console).watch(started.operation().orElseThrow());
+    }
+  }
+
+  private static void print(ReplicationPlan plan, PrintStream out, OutputFormat format) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("NODE", "DIRECTORY", "FILES", "SIZE", "LAST CHANGE"));
+    plan.directories().forEach(directory -> rows.add(row(directory)));
+    TextTable actions =
+        new TextTable(
+            plan.source().stream()
+                .flatMap(source -> actions(plan, source).stream())
+                .map(List::of)
+                .toList());
+    new ResponseOutput<>(
+            JsonCodec.of(ReplicationPlan.class), plan, List.of(new TextTable(rows), actions))
+        .print(out, format);
+  }
+
+  private static List<String> row(ReplicationPlan.Directory directory) {
+    DirectoryContents contents = directory.contents();
+    String bound = contents.complete() ? "" : "more than ";
+    return List.of(
+        directory.node().value(),
+        directory.path().value(),
+        bound + contents.files(),
+        bound + ByteSizes.format(contents.bytes()),
+        contents
+            .lastChange()
+            .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
+            .orElse("-"));
+  }
+
+  private static List<String> actions(ReplicationPlan plan, NodeName source) {
+    List<String> lines = new ArrayList<>(List.of("Plan:"));
+    if (!plan.specDiff().isEmpty()) {
+      lines.add("  Set the volume to replicated in cluster.yml.");
+    }
+    lines.add("  Use the directory on " + source + " as the first copy.");
+    lines.add(
+        plan.restarts().isEmpty()
+            ? "  No running container uses the volume, so nothing restarts."
+            : "  Restart once: " + TerminalSanitizer.sanitize(String.join(", ", plan.restarts())));
+    lines.add(
+        plan.nodes().stream()
+            .filter(node -> !node.equals(source))
+            .map(NodeName::value)
+            .collect(
+                Collectors.joining(
+                    ", ", "  Copy the files to ", ", and compare their checksums.")));
+    lines.add("  Allow the services that are pinned to these files to run on any node.");
+    plan.directories().stream()
+        .filter(
+            directory -> !directory.node().equals(source) && directory.contents().mayHaveFiles())
+        .forEach(
+            directory ->
+                lines.add(
+                    "  Keep the files of %s in %s. Services will no longer see them."
+                        .formatted(directory.node(), directory.path())));
+    return lines;
+  }
+}
