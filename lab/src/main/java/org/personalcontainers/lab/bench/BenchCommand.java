@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       ApplyBench.class,
       DeployBench.class,
       FailoverBench.class,
-      IdleBench.class
+      IdleBench.class,
+      StorageBench.class
     })
 public final class BenchCommand {}
