@@ -44,6 +44,7 @@ public final class StorageBench implements Callable<Integer> {
           new Workload("read", "find . -type f -exec cat {} + > /dev/null"),
           new Workload("200 syncs", "dd if=/dev/zero of=log bs=4k count=200 oflag=dsync"),
           new Workload("128 MiB", "dd if=/dev/zero of=large bs=1M count=128 conv=fsync"),
+          new Workload("reread", "tar -tf " + ARCHIVE + " | grep -v '/$' | xargs cat > /dev/null"),
           new Workload("delete", "rm -r ./*"));
 
   @Option(
@@ -200,13 +201,17 @@ public final class StorageBench implements Callable<Integer> {
 
   private void print(Map<String, List<List<Double>>> results) {
     log("Median seconds, with " + files + " files of 4 KiB:");
-    log(WORKLOADS.stream().map(each -> "%10s".formatted(each.name())).collect(Collectors.joining()));
+    log(
+        WORKLOADS.stream()
+            .map(each -> "%10s".formatted(each.name()))
+            .collect(Collectors.joining()));
     results.forEach(
         (title, runs) -> {
           StringBuilder row = new StringBuilder();
           for (int i = 0; i < WORKLOADS.size(); i++) {
             int column = i;
-            Timings timings = new Timings(title, runs.stream().map(run -> run.get(column)).toList());
+            Timings timings =
+                new Timings(title, runs.stream().map(run -> run.get(column)).toList());
             row.append(String.format(Locale.ROOT, "%10.2f", timings.median()));
           }
           log(row + "  " + title);

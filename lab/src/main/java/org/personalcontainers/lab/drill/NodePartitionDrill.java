@@ -40,5 +40,6 @@ final class NodePartitionDrill implements Drill {
     context.awaitHealthy(startNanos, "reconnected after " + PARTITION_TIME.toSeconds() + " s");
     context.log("  " + fileWriter.assertNoneLost() + "; " + specWriter.assertNoneLost());
     ClusterResourceIds.of(context.node(NODE.value())).assertUnchanged(before);
+    VolumeCacheCheck.run(context, context.node("pi2"), context.node(NODE.value()));
   }
 }

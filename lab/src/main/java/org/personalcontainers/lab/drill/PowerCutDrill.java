@@ -34,6 +34,7 @@ final class PowerCutDrill implements Drill {
       context.log("  " + fileWriter.assertNoneLost() + "; " + specWriter.assertNoneLost());
       context.check(
           context.events(0).events().contains(lastEvent), "an event was lost: " + lastEvent);
+      VolumeCacheCheck.run(context, context.node("pi2"), context.node("pi3"));
     }
   }
 

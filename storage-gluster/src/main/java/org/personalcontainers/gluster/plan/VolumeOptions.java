@@ -1,6 +1,7 @@
 package org.personalcontainers.gluster.plan;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,6 +27,21 @@ final class VolumeOptions {
 
   /** The operator may have set names or patterns, which only Gluster can evaluate. */
   private static final Pattern PLAIN_ADDRESSES = Pattern.compile("[0-9.,]+");
+
+  /**
+   * Clients cache attributes and missing names, and the bricks notify them of changes. The timeout
+   * limits the effect of a lost notification. quick-read is off because it keeps serving old
+   * content after another node has overwritten a small file. These are set only on new volumes, so
+   * that the operator can tune them.
+   */
+  private static final Map<String, String> CACHES =
+      Map.of(
+          "features.cache-invalidation", "on",
+          "performance.cache-invalidation", "on",
+          "performance.md-cache-timeout", "30",
+          "performance.nl-cache", "on",
+          "performance.nl-cache-timeout", "30",
+          "performance.quick-read", "off");
 
   private VolumeOptions() {}
 
@@ -70,6 +86,7 @@ final class VolumeOptions {
    */
   static SortedMap<String, String> forNewVolume(PlanningInput input) {
     TreeMap<String, String> options = new TreeMap<>(of(input));
+    options.putAll(CACHES);
     options.put(AUTH_ALLOW, addresses(input));
     return SortedCopies.copy(options);
   }
