@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.sim;
 
+import org.personalcontainers.core.spec.VolumeName;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -77,7 +78,14 @@ final class SimOperator {
     if (edit instanceof SpecEdit.NodeRemoved(var node) && isIndispensable(node)) {
       return;
     }
-    context.leader().ifPresent(leader -> leader.request(state -> revised(state, edit)));
+    context.leader().ifPresent(leader -> leader.request(state -> withDeletion(revised(state, edit), edit)));
+  }
+
+  private static ClusterState withDeletion(ClusterState state, SpecEdit edit) {
+    Ledger ledger = state.ledger();
+    return edit instanceof SpecEdit.VolumeDeleted(VolumeName volume) && ledger.operations().runningOn(volume).isEmpty()
+        ? state.with(ledger.with(ledger.operations().withStarted(new OperationTask.DeleteVolume(volume), "operator", ledger.revision())))
+        : state;
   }
 
   /**

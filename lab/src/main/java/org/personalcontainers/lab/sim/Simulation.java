@@ -231,6 +231,10 @@ final class Simulation {
   }
 
   private Outcome evaluate(StoreContent content) {
+    Optional<String> leftover = DeletionOracle.leftover(content.ledger(), machines().values());
+    if (leftover.isPresent()) {
+      return new Outcome.Failed("VOLUME_DELETED", leftover.get());
+    }
     RunVerdict verdict = verdict(content);
     List<Deviation> deviations = ConvergenceOracle.deviations(content.spec(), machines());
     Outcome outcome = verdict.evaluate(deviations);

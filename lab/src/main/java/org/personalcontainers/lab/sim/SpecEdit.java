@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.sim;
 
+import org.personalcontainers.core.spec.SortedCopies;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -111,6 +112,15 @@ sealed interface SpecEdit {
       return spec.toBuilder()
           .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
           .build();
+    }
+  }
+
+  /** The operator removes a volume from the spec, and then requests its deletion. */
+  record VolumeDeleted(VolumeName volume) implements SpecEdit {
+    @Override
+    public ClusterSpec applyTo(ClusterSpec spec) {
+      StorageSpec storage = spec.storage();
+      return spec.toBuilder().storage(new StorageSpec(storage.driver(), SortedCopies.without(storage.volumes(), volume), storage.tls())).build();
     }
   }
 

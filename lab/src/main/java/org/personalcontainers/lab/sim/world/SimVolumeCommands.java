@@ -179,6 +179,7 @@ final class SimVolumeCommands {
               .anyMatch(participant -> !participant.disks().gluster.volumes().containsKey(name))) {
             return new DaemonResult.Rejected("Staging failed: Volume " + name + " does not exist");
           }
+          world.volumeData().markDeleted(definition.id());
           machine.effect("deletion of volume " + name, () -> removeDefinition(machine, name));
           for (Machine participant : peers) {
             machine.effect(

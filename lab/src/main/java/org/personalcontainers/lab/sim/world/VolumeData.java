@@ -32,6 +32,7 @@ final class VolumeData {
   private final World world;
   private final Map<VolumeId, WriteLog> writeLogs = new TreeMap<>();
   private final Set<Heal> heals = new HashSet<>();
+  private final Set<VolumeId> deleted = new HashSet<>();
 
   VolumeData(World world) {
     this.world = world;
@@ -213,7 +214,13 @@ final class VolumeData {
   Set<VolumeId> lost() {
     Set<VolumeId> lost = new TreeSet<>();
     writeLogs.keySet().stream().filter(id -> upToDate(id).isEmpty()).forEach(lost::add);
+    lost.removeAll(deleted);
     return lost;
+  }
+
+  /** The data of a volume that was stopped and deleted does not count as lost. */
+  void markDeleted(VolumeId id) {
+    deleted.add(id);
   }
 
   /** Returns the machines that have the only up-to-date brick of some volume. */
