@@ -21,6 +21,7 @@ import org.personalcontainers.agent.join.MembershipState;
 import org.personalcontainers.agent.join.MembershipStore;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.transport.identity.TlsIdentity;
@@ -47,6 +48,8 @@ final class AgentStateSamplesTest {
     assertInstanceOf(MembershipState.Member.class, membership("membership.json"));
     assertInstanceOf(MembershipState.Claimed.class, membership("membership-claimed.json"));
     assertTrue(TlsIdentity.load(SAMPLES).orElseThrow().member().isPresent());
+    byte[] job = Files.readAllBytes(SAMPLES.resolve("job-result.json"));
+    assertEquals(new JobStatus.Succeeded("done"), JsonCodec.stored(JobStatus.class).read(job));
     byte[] bundle = Files.readAllBytes(SAMPLES.resolve("ingress.json"));
     assertEquals(1, JsonCodec.stored(CertificateBundle.class).read(bundle).certificates().size());
     byte[] internal = Files.readAllBytes(SAMPLES.resolve("internal-ingress.json"));
@@ -76,6 +79,7 @@ final class AgentStateSamplesTest {
         Set.of(
             "FileFenceStore",
             "InternalIngressForwarder",
+            "JobFiles",
             "MembershipStore",
             "RevokedKeysFile",
             "TraefikConfigWriter"),

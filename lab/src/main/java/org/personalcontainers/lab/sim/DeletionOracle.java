@@ -17,9 +17,13 @@ final class DeletionOracle {
   static Optional<String> leftover(Ledger ledger, Collection<NodeStatus> machines) {
     for (Operation operation : ledger.operations().all()) {
       if (operation.task() instanceof OperationTask.DeleteVolume(VolumeName volume)) {
-        return operation.state() != Operation.State.SUCCEEDED || ledger.volumes().containsKey(volume)
+        return operation.state() != Operation.State.SUCCEEDED
+                || ledger.volumes().containsKey(volume)
             ? Optional.of(operation.toString())
-            : machines.stream().filter(status -> has(status, volume)).findFirst().map(NodeStatus::toString);
+            : machines.stream()
+                .filter(status -> has(status, volume))
+                .findFirst()
+                .map(NodeStatus::toString);
       }
     }
     return Optional.empty();
@@ -28,10 +32,20 @@ final class DeletionOracle {
   private static boolean has(NodeStatus status, VolumeName volume) {
     return !status.jobs().isEmpty()
         || status.volumes().ifKnown().filter(volumes -> volumes.containsKey(volume)).isPresent()
-        || status.bricks().ifKnown().map(roots -> roots.get(volume))
-            .filter(root -> root.bricks().values().stream().anyMatch(BrickContent.Claimed.class::isInstance))
+        || status
+            .bricks()
+            .ifKnown()
+            .map(roots -> roots.get(volume))
+            .filter(
+                root ->
+                    root.bricks().values().stream()
+                        .anyMatch(BrickContent.Claimed.class::isInstance))
             .isPresent()
-        || status.mounts().ifKnown().stream().flatMap(mounts -> mounts.values().stream())
-            .anyMatch(mount -> mount.source().equals(new MountStatus.Source.Volume(volume)) || mount.health() == MountStatus.Health.DEAD);
+        || status.mounts().ifKnown().stream()
+            .flatMap(mounts -> mounts.values().stream())
+            .anyMatch(
+                mount ->
+                    mount.source().equals(new MountStatus.Source.Volume(volume))
+                        || mount.health() == MountStatus.Health.DEAD);
   }
 }

@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.sim;
 
-import org.personalcontainers.core.spec.VolumeName;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,6 +19,7 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.history.ReplicationYamlEditor;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.spec.SpecUpdater;
 
@@ -78,13 +78,21 @@ final class SimOperator {
     if (edit instanceof SpecEdit.NodeRemoved(var node) && isIndispensable(node)) {
       return;
     }
-    context.leader().ifPresent(leader -> leader.request(state -> withDeletion(revised(state, edit), edit)));
+    context
+        .leader()
+        .ifPresent(leader -> leader.request(state -> withDeletion(revised(state, edit), edit)));
   }
 
   private static ClusterState withDeletion(ClusterState state, SpecEdit edit) {
     Ledger ledger = state.ledger();
-    return edit instanceof SpecEdit.VolumeDeleted(VolumeName volume) && ledger.operations().runningOn(volume).isEmpty()
-        ? state.with(ledger.with(ledger.operations().withStarted(new OperationTask.DeleteVolume(volume), "operator", ledger.revision())))
+    return edit instanceof SpecEdit.VolumeDeleted(VolumeName volume)
+            && ledger.operations().runningOn(volume).isEmpty()
+        ? state.with(
+            ledger.with(
+                ledger
+                    .operations()
+                    .withStarted(
+                        new OperationTask.DeleteVolume(volume), "operator", ledger.revision())))
         : state;
   }
 

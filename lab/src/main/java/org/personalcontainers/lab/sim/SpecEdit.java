@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.sim;
 
-import org.personalcontainers.core.spec.SortedCopies;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -120,7 +119,11 @@ sealed interface SpecEdit {
     @Override
     public ClusterSpec applyTo(ClusterSpec spec) {
       StorageSpec storage = spec.storage();
-      return spec.toBuilder().storage(new StorageSpec(storage.driver(), SortedCopies.without(storage.volumes(), volume), storage.tls())).build();
+      return spec.toBuilder()
+          .storage(
+              new StorageSpec(
+                  storage.driver(), SortedCopies.without(storage.volumes(), volume), storage.tls()))
+          .build();
     }
   }
 

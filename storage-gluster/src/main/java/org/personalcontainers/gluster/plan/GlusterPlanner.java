@@ -57,7 +57,11 @@ public final class GlusterPlanner implements ResourcePlanner {
     for (VolumeName volume : input.ledger().volumes().keySet()) {
       if (!input.spec().storage().volumes().containsKey(volume)
           && input.ledger().operations().runningOn(volume).isEmpty()) {
-        builder.addWaiting("volume " + volume, new Reason.Unmanaged());
+        builder.addWaiting(
+            "volume " + volume,
+            new Reason.Advisory(
+                "not in cluster.yml",
+                "to delete the volume and its files, run: pcctl volume rm " + volume));
       }
     }
   }
