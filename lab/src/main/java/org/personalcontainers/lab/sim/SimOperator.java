@@ -17,9 +17,9 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.history.ReplicationYamlEditor;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.spec.SpecUpdater;
 
