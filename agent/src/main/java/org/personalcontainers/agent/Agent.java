@@ -30,6 +30,7 @@ import org.personalcontainers.agent.doctor.SupportFilesEndpoint;
 import org.personalcontainers.agent.exec.ExecEndpoint;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
+import org.personalcontainers.agent.health.BrickFileEndpoint;
 import org.personalcontainers.agent.health.HealthEndpoint;
 import org.personalcontainers.agent.health.MachineProbe;
 import org.personalcontainers.agent.health.ManagerHealthProbe;
@@ -93,6 +94,7 @@ import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.DirectoryContents;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.Fact;
@@ -477,7 +479,11 @@ final class Agent implements AutoCloseable {
         .route(
             Permission.EXECUTE,
             "GET /v1/support-files",
-            request -> new SupportFilesEndpoint(runner).handle(request));
+            request -> new SupportFilesEndpoint(runner).handle(request))
+        .route(
+            Permission.EXECUTE,
+            "POST " + BrickFileReport.PATH,
+            request -> new BrickFileEndpoint(paths.root()).handle(request));
   }
 
   private NodeStatus currentStatus() {

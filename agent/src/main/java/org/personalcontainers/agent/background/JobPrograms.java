@@ -10,6 +10,8 @@ import org.personalcontainers.agent.host.MountServerUpdater;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.status.DirectorySpace;
+import org.personalcontainers.gluster.host.HealJobs;
+import org.personalcontainers.gluster.host.SplitBrainJobs;
 
 /** Selects the program of each background job. */
 final class JobPrograms {
@@ -23,6 +25,15 @@ final class JobPrograms {
         new MountRemover(Path.of("/"), context.runner()).remove(unmount.sources());
         yield "";
       }
+      case BackgroundJob.LookUpFiles lookUp ->
+          new HealJobs(context.runner(), context::progress).lookUpFiles(lookUp);
+      case BackgroundJob.AwaitHeal heal ->
+          new HealJobs(context.runner(), context::progress).awaitHeal(heal);
+      case BackgroundJob.SaveVersions save ->
+          new SplitBrainJobs(Path.of("/"), context.runner(), context::progress).save(save);
+      case BackgroundJob.OverwriteVersions overwrite ->
+          new SplitBrainJobs(Path.of("/"), context.runner(), context::progress)
+              .overwrite(overwrite);
       case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
       case BackgroundJob.ChecksumBrick checksum -> BrickJobs.checksum(checksum, context);
       case BackgroundJob.IndexFiles index -> BrickJobs.index(index, context);

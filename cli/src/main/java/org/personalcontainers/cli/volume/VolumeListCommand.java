@@ -58,10 +58,7 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
       rows.add(
           List.of(
               volume.name().value(),
-              volume
-                  .replication()
-                  .map(VolumeListCommand::describe)
-                  .orElse("local (not replicated)"),
+              type(volume),
               volume.mount().value(),
               StateLabels.ofConstant(volume.state().name()),
               heals,
@@ -89,6 +86,10 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
               StateLabels.ofConstant(volume.state().name())));
     }
     return new TextTable(rows);
+  }
+
+  static String type(VolumeList.Volume volume) {
+    return volume.replication().map(VolumeListCommand::describe).orElse("local (not replicated)");
   }
 
   private static String describe(VolumeList.Replication replication) {

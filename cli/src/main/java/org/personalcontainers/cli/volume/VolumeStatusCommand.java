@@ -1,19 +1,31 @@
 package org.personalcontainers.cli.volume;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.personalcontainers.cli.change.LongPoller;
+import org.personalcontainers.cli.change.ProgressDisplay;
+import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.ApiGetCommand;
-import org.personalcontainers.cli.output.StateLabels;
+import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.api.VolumeStatusList;
+import org.personalcontainers.core.json.JsonCodec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl volume status}. */
-final class VolumeStatusCommand implements ApiGetCommand<VolumeList> {
+final class VolumeStatusCommand implements ApiGetCommand<VolumeStatusList> {
+  private static final String WATCH = "--watch";
+
   @Override
   public String name() {
     return "status";
@@ -21,47 +33,73 @@ final class VolumeStatusCommand implements ApiGetCommand<VolumeList> {
 
   @Override
   public String summary() {
-    return "Show the bricks (data copies) and mounts of each volume";
+    return "Show the health, capacity and bricks (data copies) of volumes";
   }
 
   @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
-        "pcctl volume status [--output FORMAT]",
-        List.of(),
-        List.of("pcctl volume status", "pcctl volume status --output json"));
+            this,
+            "pcctl volume status [NAME] [--watch] [--output FORMAT]",
+            List.of(
+                "The health is HEALTHY, DEGRADED (a copy is offline or outdated), READ-ONLY,",
+                "SPLIT-BRAIN or UNAVAILABLE. A new volume is PENDING, and one that no node reports",
+                "is UNKNOWN. The capacity is that of the fullest disk with a copy."),
+            List.of("pcctl volume status", "pcctl volume status docker --watch"))
+        .addOption(
+            CliOptions.flag(
+                "Watch until the volumes are healthy and no operation is running", "-w", WATCH))
+        .addPositional(CliOptions.positional(0, "0..1", "NAME", "Volume name (default: all)"));
   }
 
   @Override
-  public ApiCall<NoBody, VolumeList> request(ParseResult args) {
-    return ApiEndpoints.LIST_VOLUMES.call();
+  public ApiCall<NoBody, VolumeStatusList> request(ParseResult args) {
+    return args.hasMatchedPositional(0)
+        ? ApiEndpoints.GET_VOLUME_STATUS.with(ApiParameters.VOLUME, VolumeCommands.volumeName(args))
+        : ApiEndpoints.GET_VOLUME_STATUS.call();
   }
 
   @Override
-  public List<TextTable> tables(VolumeList response) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("VOLUME", "NODE", "COMPONENT", "STATUS"));
-    for (VolumeList.Volume volume : response.volumes()) {
-      String name = volume.name().value();
-      for (VolumeList.Brick brick : volume.bricks()) {
-        rows.add(
-            List.of(
-                name,
-                brick.node().value(),
-                "brick " + brick.path(),
-                StateLabels.ofConstant(brick.state().name())));
-      }
-      for (VolumeList.NodeMount mount : volume.mounts()) {
-        rows.add(
-            List.of(
-                name,
-                mount.node().value(),
-                "mount " + volume.mount(),
-                StateLabels.of(StateLabels.describe(mount.state()))
-                    + mount.reason().map(reason -> ": " + reason).orElse("")));
-      }
+  public List<TextTable> tables(VolumeStatusList response) {
+    return VolumeStatusTables.of(response);
+  }
+
+  @Override
+  public ExitCode run(ParseResult args, CliConsole console) {
+    if (!CliOptions.isSet(args, WATCH)) {
+      return ApiGetCommand.super.run(args, console);
     }
-    return List.of(new TextTable(rows));
+    OutputFormat format = OutputFormat.of(args);
+    ProgressDisplay display = new ProgressDisplay(console, format);
+    try (ApiClient client = new EndpointResolver(console).manager(args)) {
+      LongPoller<VolumeStatusList> poller =
+          new LongPoller<>(client, request(args), display, "To resume, run the command again.");
+      VolumeStatusList status = poller.next(poller.request());
+      boolean waited = false;
+      while (!status.volumes().stream().allMatch(VolumeStatusCommand::isSettled)) {
+        display.show(console.isTerminal() ? lines(status) : VolumeStatusTables.logLines(status));
+        waited = true;
+        poller.pause();
+        poller.pause();
+        status = poller.next(poller.request());
+      }
+      if (waited) {
+        display.show(List.of());
+      }
+      new ResponseOutput<>(JsonCodec.large(VolumeStatusList.class), status, tables(status))
+          .print(console.out(), format);
+      return ExitCode.SUCCESS;
+    }
+  }
+
+  private static boolean isSettled(VolumeStatusList.Item item) {
+    return item.health() == VolumeStatusList.Health.HEALTHY && item.operation().isEmpty();
+  }
+
+  private List<String> lines(VolumeStatusList status) {
+    return tables(status).stream()
+        .filter(table -> !table.rows().isEmpty())
+        .flatMap(table -> Stream.concat(table.lines().stream(), Stream.of("")))
+        .toList();
   }
 }

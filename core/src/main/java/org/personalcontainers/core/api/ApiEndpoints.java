@@ -202,6 +202,40 @@ public final class ApiEndpoints {
           .role(VIEWER)
           .parameters(ApiParameters.NAMED_VOLUMES)
           .returns(VolumeList.class);
+  public static final ApiEndpoint<NoBody, VolumeStatusList> GET_VOLUME_STATUS =
+      declare(
+              "GET",
+              "/v1/volume-status",
+              "Get the health, capacity and heal progress of one volume or of all")
+          .role(VIEWER)
+          .parameters(ApiParameters.VOLUME)
+          .returns(VolumeStatusList.class);
+  public static final ApiEndpoint<NoBody, OperationList.Item> HEAL_VOLUME =
+      declare(
+              "POST",
+              "/v1/volumes/{volume}/heal",
+              "Start an operation that heals a volume; 409 unless all bricks are online")
+          .role(ADMIN)
+          .parameters(ApiParameters.VOLUME, ApiParameters.FULL_HEAL, DRY_RUN)
+          .returns(OperationList.Item.class);
+  public static final ApiEndpoint<NoBody, SplitBrainList> LIST_SPLIT_BRAIN =
+      declare(
+              "GET",
+              "/v1/volumes/{volume}/split-brain",
+              "List the files in split-brain and their versions; 409 unless all bricks are online")
+          .role(ADMIN)
+          .parameters(ApiParameters.VOLUME)
+          .returns(SplitBrainList.class);
+  public static final ApiEndpoint<SplitBrainResolution.Request, SplitBrainResolution>
+      RESOLVE_SPLIT_BRAIN =
+          declare(
+                  "POST",
+                  "/v1/volumes/{volume}/resolve",
+                  "Start an operation that resolves files in split-brain; it needs an approval, and saves the other versions first")
+              .role(ADMIN)
+              .parameters(ApiParameters.VOLUME, DRY_RUN)
+              .body(SplitBrainResolution.Request.class)
+              .returns(SplitBrainResolution.class);
   public static final ApiEndpoint<NoBody, ClusterUsage> GET_USAGE =
       declare(
               "GET",

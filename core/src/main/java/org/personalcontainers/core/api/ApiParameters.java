@@ -126,6 +126,9 @@ public final class ApiParameters {
           "leader_only",
           Boolean.class,
           "Return 503 instead of observations that were cached from a previous leader");
+  public static final ApiParameter<Boolean> FULL_HEAL =
+      new ApiParameter<>(
+          "full", Boolean.class, "Check all files, not only those that are known to be outdated");
   public static final ApiParameter<Boolean> NAMED_VOLUMES =
       new ApiParameter<>(
           "named", Boolean.class, "Also list the named Docker volumes of all nodes, with sizes");

@@ -2,6 +2,7 @@ package org.personalcontainers.core.check;
 
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.NodeName;
@@ -29,6 +30,8 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
           requireDeleted(step, job.volume());
       case WriteLedger(LedgerEntry.VolumeDeleted(VolumeName volume)) ->
           requireDeleted(step, volume);
+      case HostStep.StartJob(_, JobId id, BackgroundJob.OverwriteVersions job) ->
+          new SplitBrainRules(context, violations).check(step, id, job);
       default -> {}
     }
   }

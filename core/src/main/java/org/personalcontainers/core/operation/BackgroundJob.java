@@ -1,12 +1,15 @@
 package org.personalcontainers.core.operation;
 
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.PeerId;
 
 /**
  * A long-running program that an agent runs for an operation. It must be safe to run again after it
@@ -15,6 +18,59 @@ import org.personalcontainers.core.status.MountStatus;
 public sealed interface BackgroundJob {
   /** Returns an imperative phrase, such as "delete /data/brick-1". */
   String description();
+
+  /**
+   * Looks up each file of a brick through the mount, which makes Gluster restore missing copies.
+   */
+  record LookUpFiles(HostPath brick, HostPath mount) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "check the files in " + brick;
+    }
+  }
+
+  /** Triggers a heal and waits until no file is pending. */
+  record AwaitHeal(VolumeName volume, boolean full) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "heal volume " + volume;
+    }
+  }
+
+  /** Copies a brick's versions of files in split-brain to a directory next to the brick. */
+  record SaveVersions(HostPath brick, String saveAs, List<SplitBrainChoice> files)
+      implements BackgroundJob {
+    public SaveVersions {
+      files = List.copyOf(files);
+    }
+
+    @Override
+    public String description() {
+      return "save the versions that are not kept";
+    }
+  }
+
+  /**
+   * Replaces the versions of files in split-brain with the chosen ones.
+   *
+   * @param sources the brick of each node whose versions can be kept
+   */
+  record OverwriteVersions(
+      VolumeName volume, SortedMap<NodeName, Source> sources, List<SplitBrainChoice> files)
+      implements BackgroundJob {
+    public OverwriteVersions {
+      sources = SortedCopies.copy(sources);
+      files = List.copyOf(files);
+    }
+
+    /** A brick as Gluster knows it. */
+    public record Source(PeerId host, HostPath path) {}
+
+    @Override
+    public String description() {
+      return "resolve the files in split-brain";
+    }
+  }
 
   /**
    * Unmounts a volume and removes its mount units. Fails if it is in use.

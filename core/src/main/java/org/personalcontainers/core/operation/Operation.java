@@ -54,7 +54,7 @@ public record Operation(
   public Operation finished(State result, Optional<String> newMessage, long atRevision) {
     return new Operation(
         id,
-        task,
+        task.forHistory(),
         result,
         requestedBy,
         newMessage,

@@ -68,6 +68,65 @@ public sealed interface OperationTask {
     }
   }
 
+  /** Returns the task without large parameters that a finished operation does not need. */
+  default OperationTask forHistory() {
+    return this;
+  }
+
+  /**
+   * Heals a volume and waits until no file is pending.
+   *
+   * @param full whether to check all files, and not only those that Gluster knows to be outdated
+   */
+  record HealFiles(VolumeName name, boolean full) implements OperationTask {
+    @Override
+    public String description() {
+      return (full ? "fully heal volume " : "heal volume ") + name;
+    }
+
+    @Override
+    public Optional<VolumeName> volume() {
+      return Optional.of(name);
+    }
+
+    @Override
+    public boolean cancelable() {
+      return true;
+    }
+  }
+
+  /**
+   * Saves the versions of files in split-brain that are not kept, and then overwrites them.
+   *
+   * @param saveAs the name of the directory for the saved versions
+   */
+  record ResolveSplitBrain(VolumeName name, String saveAs, List<SplitBrainChoice> files)
+      implements OperationTask {
+    public ResolveSplitBrain {
+      files = List.copyOf(files);
+    }
+
+    @Override
+    public String description() {
+      return "resolve split-brain in volume " + name;
+    }
+
+    @Override
+    public Optional<VolumeName> volume() {
+      return Optional.of(name);
+    }
+
+    @Override
+    public boolean cancelable() {
+      return true;
+    }
+
+    @Override
+    public OperationTask forHistory() {
+      return new ResolveSplitBrain(name, saveAs, List.of());
+    }
+  }
+
   /** Deletes a volume that is no longer in the spec, with all its data. */
   record DeleteVolume(VolumeName name) implements OperationTask {
     @Override

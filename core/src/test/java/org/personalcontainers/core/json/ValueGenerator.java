@@ -35,6 +35,8 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.Gfid;
+import org.personalcontainers.core.status.VolumeFilePath;
 
 /**
  * Generates values of any serialized type. A value depends only on the seed and on the component
@@ -143,6 +145,10 @@ final class ValueGenerator {
       return Instant.ofEpochSecond(random.nextInt());
     } else if (type == URI.class) {
       return URI.create("https://ca.example.org/directory");
+    } else if (type == Gfid.class) {
+      return new Gfid("48c6da7a-3706-4364-95f5-31c6c24869a2");
+    } else if (type == VolumeFilePath.class) {
+      return new VolumeFilePath("/config/caf\\xe9.yml");
     } else if (type == Subnet.class) {
       return Subnet.parse(text(List.of("192.168.1.0/24", "192.168.1.208/28", "fd00::/8")));
     }

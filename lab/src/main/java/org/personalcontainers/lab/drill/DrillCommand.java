@@ -77,6 +77,7 @@ public final class DrillCommand implements Callable<Integer> {
           new LostRaftLogsDrill(),
           new SpoofedAddressDrill(),
           new StorageTlsDrill(),
+          new SplitBrainDrill(),
           new SingleManagerDrill());
 
   @Parameters(

@@ -41,23 +41,8 @@ final class StorageFaults {
     return brick.substring(brick.indexOf(':') + 1);
   }
 
-  /** Client quorum prevents a split-brain, so the fault writes what Gluster would leave on disk. */
   private static final class SplitBrain implements HealthFault {
     private static final String FILE = "/config/health-drill.txt";
-
-    /** Changes one copy, marks the others as outdated, and adds the file to the heal index. */
-    private static final String DIVERGE =
-        """
-        set -e
-        file=$1$2
-        hostname >> "$file"
-        for client in 0 1 2; do
-          [ $client = "$3" ] || setfattr -n trusted.afr.docker-client-$client -v 0x000000010000000000000000 "$file"
-        done
-        gfid=$(getfattr --absolute-names -e hex -n trusted.gfid "$file" |
-          sed -nE 's/.*=0x(.{8})(.{4})(.{4})(.{4})(.{12})/\\1-\\2-\\3-\\4-\\5/p')
-        touch "$1/.glusterfs/indices/xattrop/$gfid"
-        """;
 
     @Override
     public String name() {
@@ -69,28 +54,20 @@ final class StorageFaults {
       context
           .anyRunningNode()
           .shell("echo original > /opt/docker" + FILE + " && sync -f /opt/docker");
-      List<String> bricks = bricks(context);
-      // A heal would resolve the conflict while only some of the copies have changed.
-      List<RealNode> nodes = bricks.stream().map(brick -> node(context, brick)).toList();
-      try {
-        nodes.forEach(node -> node.shell("kill -STOP $(cat /run/gluster/shd/docker/*.pid)"));
-        for (int i = 0; i < bricks.size(); i++) {
-          nodes.get(i).output("sh", "-c", DIVERGE, "sh", path(bricks.get(i)), FILE, "" + i);
-        }
-      } finally {
-        nodes.forEach(node -> node.shell("kill -CONT $(cat /run/gluster/shd/docker/*.pid)"));
-      }
+      SplitBrainInjector.inject(
+          bricks(context).stream().map(brick -> node(context, brick)).toList(),
+          "hostname >> .%1$s; diverge .%1$s $DATA".formatted(FILE));
       return new Expectation(
           FindingCode.VOLUME_SPLIT_BRAIN, VOLUME, context.anyRunningNode(), "1 file", FILE);
     }
 
     @Override
     public void repair(DrillContext context, Optional<Finding> finding) {
-      String source = bricks(context).getFirst();
+      String source = node(context, bricks(context).getFirst()).name().value();
       RealNode node = context.anyRunningNode();
-      node.shell("gluster volume heal docker split-brain source-brick " + source + " " + FILE);
+      node.output("pcctl", "volume", "resolve", "docker", FILE, "--keep", source, "--yes");
       context.check(
-          node.output("cat", "/opt/docker" + FILE).contains(node(context, source).name().value()),
+          node.output("cat", "/opt/docker" + FILE).contains(source),
           "the copy of the chosen brick was not kept");
       node.output("rm", "/opt/docker" + FILE);
     }

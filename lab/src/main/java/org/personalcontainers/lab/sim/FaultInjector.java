@@ -97,6 +97,7 @@ final class FaultInjector {
       case ScenarioEvent.SlowJobs slowJobs -> true;
       case ScenarioEvent.Killed killed -> true;
       case ScenarioEvent.SecondBootstrap bootstrap -> true;
+      case ScenarioEvent.OperationRequested requested -> true;
       case ScenarioEvent.Edited edited -> true;
       case ScenarioEvent.Approved approved -> true;
       case ScenarioEvent.MajorityLost _, ScenarioEvent.Recovered _, ScenarioEvent.Replicated _ ->
@@ -156,6 +157,7 @@ final class FaultInjector {
       case ScenarioEvent.Killed killed -> context.crashInjector().arm(killed);
       case ScenarioEvent.SecondBootstrap second -> operator.attemptBootstrap(second.at());
       case ScenarioEvent.ManualChange manual -> change(manual);
+      case ScenarioEvent.OperationRequested requested -> operator.start(requested.task());
       case ScenarioEvent.Edited edited -> operator.edit(edited.edit());
       case ScenarioEvent.Approved approved -> operator.approveAll();
       case ScenarioEvent.Replicated replicated -> operator.replicate(replicated);

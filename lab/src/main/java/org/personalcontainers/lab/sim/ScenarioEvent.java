@@ -1,6 +1,7 @@
 package org.personalcontainers.lab.sim;
 
 import java.util.SortedSet;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
@@ -77,6 +78,9 @@ sealed interface ScenarioEvent {
 
   /** The operator replicates a local volume with the files of the source. */
   record Replicated(VolumeName volume, NodeName source) implements ScenarioEvent {}
+
+  /** The operator starts an operation, unless another one is in the way. */
+  record OperationRequested(OperationTask task) implements ScenarioEvent {}
 
   /** The operator grants all pending approvals. */
   record Approved() implements ScenarioEvent {}

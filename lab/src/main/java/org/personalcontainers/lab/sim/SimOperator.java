@@ -157,6 +157,18 @@ final class SimOperator {
         ledger.with(ledger.operations().withStarted(task, "operator", ledger.revision())));
   }
 
+  void start(OperationTask task) {
+    context.leader().ifPresent(leader -> leader.request(state -> started(state, task)));
+  }
+
+  private static ClusterState started(ClusterState state, OperationTask task) {
+    Ledger ledger = state.ledger();
+    return ledger.operations().conflictWith(task).isPresent()
+        ? state
+        : state.with(
+            ledger.with(ledger.operations().withStarted(task, "operator", ledger.revision())));
+  }
+
   /** Grants every approval that the leader's last plan requests. */
   void approveAll() {
     approvals++;

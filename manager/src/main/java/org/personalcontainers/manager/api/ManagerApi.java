@@ -27,6 +27,7 @@ import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.doctor.ClusterDoctor;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.exec.ExecRelay;
+import org.personalcontainers.manager.heal.BrickFileSource;
 import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.recovery.ClusterRecovery;
@@ -141,6 +142,8 @@ public final class ManagerApi implements RequestHandler {
         new ExecRelay(context, tasks, dependencies.agents(), new UserAuthenticator(users)::refresh);
     routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(new CertificateEndpoints(context).all());
+    routes.addAll(
+        new VolumeHealEndpoints(context, BrickFileSource.of(dependencies.agents())).all());
     routes.addAll(new SecretEndpoints(context).all());
     routes.addAll(new AlertEndpoints(new AlertService(context)).all());
     routes.addAll(

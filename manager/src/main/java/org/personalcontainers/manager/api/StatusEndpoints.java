@@ -14,6 +14,7 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NetworkList;
 import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.api.VolumeStatusList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -22,12 +23,14 @@ import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
+import org.personalcontainers.manager.heal.VolumeHealService;
 import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
@@ -67,6 +70,7 @@ record StatusEndpoints(
         ApiRoute.of(ApiEndpoints.APPROVE, this::approve),
         ApiRoute.of(ApiEndpoints.LIST_NETWORKS, this::networks),
         ApiRoute.of(ApiEndpoints.LIST_VOLUMES, this::volumes),
+        ApiRoute.of(ApiEndpoints.GET_VOLUME_STATUS, this::volumeStatus),
         ApiRoute.of(ApiEndpoints.GET_TRACE, _ -> tracer.trace()));
   }
 
@@ -213,6 +217,18 @@ record StatusEndpoints(
     return apiRequest.query(ApiParameters.NAMED_VOLUMES).orElse(false)
         ? new VolumeList(shared.volumes(), new NamedVolumeView(context).all(input))
         : shared;
+  }
+
+  private VolumeStatusList volumeStatus(ApiRequest apiRequest) throws InterruptedException {
+    ClusterSnapshot snapshot = context.snapshot();
+    Optional<VolumeName> name = apiRequest.query(ApiParameters.VOLUME);
+    name.ifPresent(volume -> VolumeHealService.requireInSpec(snapshot.input(), volume));
+    VolumeStatusList all = monitor().volumes(snapshot);
+    return new VolumeStatusList(
+        all.time(),
+        all.volumes().stream()
+            .filter(item -> name.stream().allMatch(item.volume().name()::equals))
+            .toList());
   }
 
   private PlanningInput planningInput() {

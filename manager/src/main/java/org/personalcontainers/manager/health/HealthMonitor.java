@@ -17,6 +17,7 @@ import java.util.function.Function;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.VolumeStatusList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
@@ -63,6 +64,7 @@ public final class HealthMonitor implements AutoCloseable {
   private final NodeHealthPoller poller;
   private final Runnable wakeReconciler;
   private final List<HealthListener> listeners = new CopyOnWriteArrayList<>();
+  private final HealRateTracker healRates = new HealRateTracker();
   private final Semaphore stop = new Semaphore(0);
   private volatile Optional<HealthReport> latest = Optional.empty();
   private volatile Instant refreshed = Instant.MIN;
@@ -248,16 +250,42 @@ public final class HealthMonitor implements AutoCloseable {
 
   private List<Finding> evaluate(
       ClusterSnapshot snapshot, ClusterStatus status, FindingTracker tracker) {
-    return HealthChecks.evaluate(
-        new HealthInput(
-            now(),
-            self,
-            snapshot.input(),
-            snapshot.plan(),
-            status,
-            poller.reports(snapshot.input()),
-            cluster.documents(),
-            tracker.open()));
+    HealthInput input = input(snapshot, status, tracker);
+    VolumeState.all(input)
+        .forEach(volume -> healRates.update(volume.name(), input.now(), volume.pendingFiles()));
+    return HealthChecks.evaluate(input);
+  }
+
+  private HealthInput input(
+      ClusterSnapshot snapshot, ClusterStatus status, FindingTracker tracker) {
+    return new HealthInput(
+        now(),
+        self,
+        snapshot.input(),
+        snapshot.plan(),
+        status,
+        poller.reports(snapshot.input()),
+        cluster.documents(),
+        tracker.open());
+  }
+
+  /** Returns the status of all volumes, from measurements that are at most a second old. */
+  public VolumeStatusList volumes(ClusterSnapshot snapshot) throws InterruptedException {
+    if (!polledRecently()) {
+      poll(snapshot);
+    }
+    HealthInput input = input(snapshot, status(snapshot), tracker(cluster.raftRole()));
+    return new VolumeStatusView(input, reportWithoutPolling(snapshot), healRates).all();
+  }
+
+  private boolean polledRecently() {
+    return !now().isBefore(refreshed) && now().isBefore(refreshed.plus(REFRESH_TIME));
+  }
+
+  private void poll(ClusterSnapshot snapshot) throws InterruptedException {
+    poller.poll(
+        snapshot.input().spec().nodes(), snapshot.input().statuses().keySet(), REFRESH_TIME);
+    refreshed = now();
   }
 
   /**
@@ -266,15 +294,12 @@ public final class HealthMonitor implements AutoCloseable {
    */
   public HealthReport report(ClusterSnapshot snapshot) throws InterruptedException {
     HealthReport report = reportWithoutPolling(snapshot);
-    boolean polledRecently =
-        !now().isBefore(refreshed) && now().isBefore(refreshed.plus(REFRESH_TIME));
     Set<NodeName> reachable = snapshot.input().statuses().keySet();
     boolean complete = poller.reports(snapshot.input()).keySet().containsAll(reachable);
-    if (complete && (report.health() == HealthState.HEALTHY || polledRecently)) {
+    if (complete && (report.health() == HealthState.HEALTHY || polledRecently())) {
       return report;
     }
-    poller.poll(snapshot.input().spec().nodes(), reachable, REFRESH_TIME);
-    refreshed = now();
+    poll(snapshot);
     return reportWithoutPolling(snapshot);
   }
 

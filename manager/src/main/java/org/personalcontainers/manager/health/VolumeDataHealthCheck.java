@@ -40,10 +40,7 @@ final class VolumeDataHealthCheck implements HealthCheck {
         ("Volume \"%s\" has %s in split-brain%s. The bricks have conflicting copies, which Gluster"
                 + " cannot heal and applications cannot open.")
             .formatted(volume.name(), VolumeState.files(splitBrain.files()), paths),
-        ("Compare the copies in the brick directories, which pcctl volume status lists.\n"
-                + "To keep one and overwrite the others, run as root on a node: gluster volume heal"
-                + " %s split-brain source-brick NODE:BRICK FILE")
-            .formatted(volume.name()));
+        "To compare the versions and choose one, run: pcctl volume resolve " + volume.name());
   }
 
   private static void checkEmptiedBricks(VolumeState volume, FindingCollector findings) {

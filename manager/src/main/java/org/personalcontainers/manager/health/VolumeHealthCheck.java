@@ -48,7 +48,7 @@ final class VolumeHealthCheck implements HealthCheck {
   }
 
   /** With an even number of bricks, the first one breaks the tie. */
-  private static boolean hasQuorum(VolumeState volume) {
+  static boolean hasQuorum(VolumeState volume) {
     int down = nodesWithBrickDown(volume).size();
     int total = volume.bricks().size();
     return 2 * down < total || (2 * down == total && !volume.isDown(volume.bricks().getFirst()));
@@ -156,8 +156,8 @@ final class VolumeHealthCheck implements HealthCheck {
           volume.subject(),
           "Volume \"%s\" has %s pending heal, and healing makes no progress."
               .formatted(volume.name(), VolumeState.files(backlog)),
-          ("Look for errors in /var/log/glusterfs/glustershd.log on the brick nodes.\n"
-                  + "To list the files, run as root on a node: gluster volume heal %s info")
+          ("To check all files, run: pcctl volume heal %s --full\n"
+                  + "If that fails, look for errors in /var/log/glusterfs/glustershd.log on the brick nodes.")
               .formatted(volume.name()));
       return;
     }
@@ -185,15 +185,12 @@ final class VolumeHealthCheck implements HealthCheck {
             .anyMatch(peers -> peers.contains(peer));
   }
 
-  /** Gluster's own count overrules the bricks' indexes, which can have outdated entries. */
   private static int unexplainedBacklog(VolumeState volume, FindingCollector findings) {
     boolean explained =
         findings.has(volume.subject(), FindingCode.VOLUME_SPLIT_BRAIN)
             || findings.has(FindingCode.NETWORK_PARTITION, FindingCode.PORT_BLOCKED)
             || volume.bricks().stream().anyMatch(brick -> findings.explainsOutageOf(brick.node()));
-    boolean healed =
-        volume.views().stream().allMatch(view -> view.pendingHeals().equals(Fact.known(0)));
-    return explained || healed ? 0 : volume.backlog();
+    return explained ? 0 : volume.pendingFiles();
   }
 
   private static boolean isStalled(VolumeState volume) {

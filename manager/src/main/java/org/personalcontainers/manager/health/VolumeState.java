@@ -13,6 +13,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 
 /**
@@ -111,6 +112,13 @@ record VolumeState(
   /** Returns the number of files that are pending heal, without those that are being written. */
   int backlog() {
     return brickHealth().mapToInt(brick -> brick.backlog().files()).max().orElse(0);
+  }
+
+  /** Returns the backlog, unless Gluster counts no files. The bricks' indexes can be outdated. */
+  int pendingFiles() {
+    return views.stream().allMatch(view -> view.pendingHeals().equals(Fact.known(0)))
+        ? 0
+        : backlog();
   }
 
   /** Lists paths within the volume. Containers choose them, so they can contain any character. */

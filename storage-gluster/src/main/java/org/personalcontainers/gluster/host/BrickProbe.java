@@ -32,7 +32,7 @@ final class BrickProbe {
       METADATA + "/00/00/00000000-0000-0000-0000-000000000001";
 
   /** Has an entry for each file that another brick lacks. Writes in progress use another index. */
-  private static final String HEAL_INDEX = METADATA + "/indices/xattrop";
+  static final String HEAL_INDEX = METADATA + "/indices/xattrop";
 
   /** Longer than the time between the probes of different nodes in one round. */
   private static final Duration ROOT_SETTLE_TIME = Duration.ofSeconds(5);

@@ -17,6 +17,7 @@ public final class GlusterPlanner implements ResourcePlanner {
   public void plan(PlanningInput input, PlanBuilder builder) {
     reportUnlisted(input, builder);
     ReplicationPlanner.failAbandoned(input, builder);
+    HealOperationPlanner.plan(input, builder);
     List<VolumeSpec> volumes =
         input.spec().storage().volumes().values().stream()
             .filter(volume -> isReplicated(input, volume))

@@ -29,6 +29,11 @@ final class SimJobs {
   private JobStatus run(BackgroundJob job) {
     return switch (job) {
       case BackgroundJob.UnmountVolume unmount -> unmount(unmount);
+      case BackgroundJob.LookUpFiles _,
+          BackgroundJob.AwaitHeal _,
+          BackgroundJob.SaveVersions _,
+          BackgroundJob.OverwriteVersions _ ->
+          withBrickDisk();
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
       case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
       case BackgroundJob.IndexFiles _ -> new JobStatus.Succeeded("");
@@ -113,5 +118,12 @@ final class SimJobs {
       }
     }
     return new JobStatus.Failed(job.brick() + " is not a directory");
+  }
+
+  /** The simulator has no single files, so these jobs change nothing. */
+  private JobStatus withBrickDisk() {
+    return machine.brickDisk().isAttached()
+        ? new JobStatus.Succeeded("")
+        : new JobStatus.Failed("the brick disk is not mounted");
   }
 }

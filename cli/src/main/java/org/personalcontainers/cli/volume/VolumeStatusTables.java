@@ -1,0 +1,115 @@
+package org.personalcontainers.cli.volume;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.personalcontainers.cli.output.FindingLines;
+import org.personalcontainers.cli.output.HumanDurations;
+import org.personalcontainers.cli.output.StateLabels;
+import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ByteSizes;
+import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.api.VolumeStatusList;
+import org.personalcontainers.core.health.HealthReport;
+import org.personalcontainers.core.status.Fact;
+
+/** Formats the status of volumes. */
+final class VolumeStatusTables {
+  private VolumeStatusTables() {}
+
+  static List<TextTable> of(VolumeStatusList status) {
+    List<TextTable> tables = new ArrayList<>();
+    for (VolumeStatusList.Item item : status.volumes()) {
+      tables.add(summary(item));
+      tables.add(components(item));
+      tables.add(FindingLines.table(HealthReport.of(status.time(), item.findings())));
+    }
+    return tables;
+  }
+
+  /** Returns one line for each volume. */
+  static List<String> logLines(VolumeStatusList status) {
+    return status.volumes().stream()
+        .map(
+            item ->
+                item.volume().name()
+                    + ": "
+                    + item.health().name().replace('_', '-')
+                    + item.heal().map(heal -> "; " + describe(heal)).orElse("")
+                    + item.operation().map(running -> "; " + running.phase()).orElse(""))
+        .toList();
+  }
+
+  private static TextTable summary(VolumeStatusList.Item item) {
+    VolumeList.Volume volume = item.volume();
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("Volume:", volume.name().value()));
+    rows.add(List.of("Type:", VolumeListCommand.type(volume)));
+    rows.add(List.of("Health:", item.health().name().replace('_', '-')));
+    rows.add(
+        List.of("Capacity:", item.capacity().map(VolumeStatusTables::describe).orElse("unknown")));
+    if (volume.replication().isPresent()) {
+      boolean counted = volume.pendingHeals().flatMap(Fact::ifKnown).isPresent();
+      rows.add(
+          List.of(
+              "Heal:",
+              item.heal()
+                  .map(VolumeStatusTables::describe)
+                  .orElse(counted ? "no files pending" : "unknown")));
+    }
+    item.operation()
+        .map(running -> running.id() + " (" + running.description() + "): " + running.phase())
+        .ifPresent(text -> rows.add(List.of("Operation:", text)));
+    return new TextTable(rows);
+  }
+
+  private static String describe(VolumeStatusList.Capacity space) {
+    return "%s of %s used, %s available"
+        .formatted(
+            ByteSizes.format(space.usedBytes()),
+            ByteSizes.format(space.sizeBytes()),
+            ByteSizes.format(space.availableBytes()));
+  }
+
+  private static String describe(VolumeStatusList.HealProgress heal) {
+    return VolumeCommands.files(heal.pendingFiles())
+        + " pending"
+        + heal.filesPerMinute().map(rate -> ", " + rate + " per minute").orElse("")
+        + heal.remainingSeconds()
+            .map(seconds -> Duration.ofSeconds(seconds < 60 ? seconds : (seconds + 30) / 60 * 60))
+            .map(time -> ", about " + HumanDurations.format(time) + " left")
+            .orElse("");
+  }
+
+  private static TextTable components(VolumeStatusList.Item item) {
+    VolumeList.Volume volume = item.volume();
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("NODE", "COMPONENT", "PATH", "AVAILABLE", "STATUS"));
+    for (VolumeList.Brick brick : volume.bricks()) {
+      String component =
+          volume
+              .replication()
+              .map(
+                  layout ->
+                      layout.arbiters() > 0 && brick.equals(volume.bricks().getLast())
+                          ? "arbiter"
+                          : "brick")
+              .orElse("directory");
+      VolumeStatusList.Capacity disk = item.disks().get(brick.node());
+      rows.add(
+          List.of(
+              brick.node().value(),
+              component,
+              brick.path().value(),
+              disk == null ? "-" : ByteSizes.format(disk.availableBytes()),
+              StateLabels.ofConstant(brick.state().name())));
+    }
+    for (VolumeList.NodeMount mount : volume.mounts()) {
+      String state =
+          StateLabels.of(StateLabels.describe(mount.state()))
+              + mount.reason().map(reason -> ": " + reason).orElse("");
+      rows.add(List.of(mount.node().value(), "mount", volume.mount().value(), "-", state));
+    }
+    return new TextTable(rows);
+  }
+}

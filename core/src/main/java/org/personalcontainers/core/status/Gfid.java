@@ -1,0 +1,24 @@
+package org.personalcontainers.core.status;
+
+/** The ID that Gluster gives to a file. All copies of the file have the same one. */
+public record Gfid(String value) implements Comparable<Gfid> {
+  public Gfid {
+    if (!isValid(value)) {
+      throw new IllegalArgumentException("a GFID must be a UUID");
+    }
+  }
+
+  public static boolean isValid(String value) {
+    return value.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+  }
+
+  @Override
+  public int compareTo(Gfid other) {
+    return value.compareTo(other.value);
+  }
+
+  @Override
+  public String toString() {
+    return value;
+  }
+}
