@@ -139,6 +139,22 @@ class LocalDataPlacementTest extends StackDaemonFixture {
   }
 
   @Test
+  void unpinsOnlyServiceThatItPinned() {
+    String update = "POST /services/id-blog_web/update?version=41";
+    constraints(ANYWHERE, service(1, NO_UPDATE), runningTask("n1", "running"));
+    String pinned = daemon.body(update);
+    String service = "{\"ID\":\"id-blog_web\",\"Version\":{\"Index\":41},\"Spec\":%s}";
+
+    daemon.stub("GET /services/blog_web", 200, service.formatted(pinned.replace("pinned-to-files", "other")));
+    docker.unpin(new StackName("blog"), WEB);
+    assertEquals(pinned, daemon.body(update));
+
+    daemon.stub("GET /services/blog_web", 200, service.formatted(pinned));
+    docker.unpin(new StackName("blog"), WEB);
+    assertEquals(pinned.replace("\"" + ON_PI1 + "\"", "").replace(",\"org.personalcontainers.pinned-to-files\":\"true\"", ""), daemon.body(update));
+  }
+
+  @Test
   void doesNotUpdatePinnedUpdatingOrJobService() {
     String running = runningTask("n1", "running");
     constraints(ANYWHERE, service(1, NO_UPDATE).replace("\"ForceUpdate\":0", PINNED), running);

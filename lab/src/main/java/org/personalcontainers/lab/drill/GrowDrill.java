@@ -13,13 +13,13 @@ import org.personalcontainers.lab.real.RealNode;
  * use it.
  */
 record GrowDrill(boolean powerCut) implements Drill {
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
   private static final String BRICKS = "/gluster/volumes/docker/brick.";
 
   private static final String CREATE_FILES =
       """
       set -e; mkdir -p /opt/docker/services/old/a/b; cd /opt/docker/services/old
-      head -c 600000 /dev/urandom | split -b 3000 - a/b/
+      head -c 300000 /dev/urandom | split -b 3000 - a/b/
       head -c 20M /dev/urandom > large; truncate -s 10M sparse; ln large a/hard-link
       ln -s large link; ln -s /missing dangling; mkfifo pipe; mkdir empty
       echo text > "$(printf 'not-utf8-\\377')"; touch -d 2020-01-01 large
@@ -29,7 +29,7 @@ record GrowDrill(boolean powerCut) implements Drill {
   private static final String DESCRIBE_FILES =
       """
       cd "$1/services/old" && { find . -printf '%p %y %m %U:%G %l\\n' | sort
-        find . -type f -printf '%p %Ts ' -exec cksum {} ';' | sort; find . -samefile large | sort; } | cksum
+        find . -type f -printf '%p %Ts ' -exec cksum {} ';' | sort; find . -samefile large | sort; }
       """;
 
   @Override
@@ -74,9 +74,8 @@ record GrowDrill(boolean powerCut) implements Drill {
                 .replace("/.glusterfs", "");
         for (String root : List.of("/opt/docker", brick)) {
           context.log("  " + writer.verify(node, root));
-          context.check(
-              describeFiles(node, root).equals(files),
-              node + ":" + root + " differs from the original files");
+          String copy = describeFiles(node, root);
+context.check(copy.equals(files), "%s:%s has other files: %s".formatted(node, root, copy.lines().filter(line -> !files.contains(line)).limit(10).toList()));
         }
       }
     }

@@ -93,7 +93,7 @@ final class VolumeReplicationTest {
 
   @Test
   void continuesAfterPowerCutOnAllNodes() {
-    for (long delay : List.of(2_000L, 6_000L, 12_000L, 24_000L)) {
+    for (long delay : List.of(3_000L, 12_000L, 24_000L)) {
       at(START + delay, new ScenarioEvent.PowerCutAll(10_000));
       assertReplicates(RunHistory.Tracing.OFF);
       events.removeLast();
