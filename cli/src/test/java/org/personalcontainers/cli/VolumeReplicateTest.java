@@ -3,25 +3,25 @@ package org.personalcontainers.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.personalcontainers.manager.reconciler.ClusterState;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectoryContents;
 import org.personalcontainers.core.status.DirectorySpace;
-import java.io.IOException;
-import java.time.Instant;
-import org.personalcontainers.core.json.JsonCodec;
-import java.util.List;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.operation.OperationTask;
-import java.util.Optional;
-import java.nio.file.Path;
+import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
-import org.personalcontainers.core.spec.StorageSpec;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.VolumeName;
 
 /** Runs the command against the real API. One fake agent responds for all nodes. */
 final class VolumeReplicateTest {
@@ -42,7 +42,13 @@ final class VolumeReplicateTest {
   }
 
   private ServerResponse agent(ServerRequest request) {
-    DirectoryContents contents = new DirectoryContents(12, 2L << 30, Optional.of(Instant.parse("2026-05-01T10:00:00.5Z")), true, List.of("blog_web"));
+    DirectoryContents contents =
+        new DirectoryContents(
+            12,
+            2L << 30,
+            Optional.of(Instant.parse("2026-05-01T10:00:00.5Z")),
+            true,
+            List.of("blog_web"));
     return ServerResponse.json(
         request.path().equals(DirectorySpace.PATH)
             ? JsonCodec.of(DirectorySpace.class).write(new DirectorySpace(0, freeBytes))
@@ -69,7 +75,8 @@ final class VolumeReplicateTest {
           Keep the files of pi1 in /gluster/volumes/docker/brick.1. Services will no longer see them.
           Keep the files of pi3 in /gluster/volumes/docker/brick.1. Services will no longer see them.
         """,
-        result.out(), result.err());
+        result.out(),
+        result.err());
     assertEquals(List.of(), state().ledger().operations().all());
   }
 
@@ -77,11 +84,15 @@ final class VolumeReplicateTest {
   void changesDriverAndStartsOperationTogether() {
     fixture.apiFixture().cluster().stopExecutingSteps();
 
-    CliResult result = fixture.run("volume", "replicate", "docker", "--from", "pi2", "--yes", "--no-wait");
+    CliResult result =
+        fixture.run("volume", "replicate", "docker", "--from", "pi2", "--yes", "--no-wait");
 
     assertTrue(result.out().contains("pcctl operation show 1 --watch"), result::toString);
     assertEquals(StorageSpec.Driver.GLUSTER, state().spec().storage().driver());
-    assertEquals(Optional.of(new NodeName("pi2")), OperationTask.ReplicateVolume.unfinished(state().ledger(), new VolumeName("docker")).map(OperationTask.ReplicateVolume::source));
+    assertEquals(
+        Optional.of(new NodeName("pi2")),
+        OperationTask.ReplicateVolume.unfinished(state().ledger(), new VolumeName("docker"))
+            .map(OperationTask.ReplicateVolume::source));
   }
 
   @Test
@@ -99,13 +110,19 @@ final class VolumeReplicateTest {
   void refusesWithoutEnoughSpace() {
     freeBytes = 1L << 30;
 
-    assertRefused("not enough space for a copy of volume \"docker\" in /gluster/volumes on pi2", "docker", "--from=pi1");
+    assertRefused(
+        "not enough space for a copy of volume \"docker\" in /gluster/volumes on pi2",
+        "docker",
+        "--from=pi1");
   }
 
   private void assertRefused(String message, String... arguments) {
     ClusterState before = state();
 
-    CliResult result = fixture.run(Stream.concat(Stream.of("volume", "replicate", "--yes"), Stream.of(arguments)).toArray(String[]::new));
+    CliResult result =
+        fixture.run(
+            Stream.concat(Stream.of("volume", "replicate", "--yes"), Stream.of(arguments))
+                .toArray(String[]::new));
 
     assertTrue(result.err().contains(message), result::toString);
     assertEquals(before.spec(), state().spec());

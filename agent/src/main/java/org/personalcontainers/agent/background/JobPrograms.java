@@ -35,8 +35,7 @@ final class JobPrograms {
           new SplitBrainJobs(Path.of("/"), context.runner(), context::progress)
               .overwrite(overwrite);
       case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
-      case BackgroundJob.ChecksumBrick checksum -> BrickJobs.checksum(checksum, context);
-      case BackgroundJob.IndexFiles index -> BrickJobs.index(index, context);
+      case BackgroundJob.ChecksumBrick checksum -> BrickChecksumJob.run(checksum, context);
       case BackgroundJob.SetMountServers servers -> {
         new MountServerUpdater(Path.of("/"), context.runner()).update(servers);
         yield "";

@@ -145,13 +145,20 @@ class LocalDataPlacementTest extends StackDaemonFixture {
     String pinned = daemon.body(update);
     String service = "{\"ID\":\"id-blog_web\",\"Version\":{\"Index\":41},\"Spec\":%s}";
 
-    daemon.stub("GET /services/blog_web", 200, service.formatted(pinned.replace("pinned-to-files", "other")));
+    daemon.stub(
+        "GET /services/blog_web",
+        200,
+        service.formatted(pinned.replace("pinned-to-files", "other")));
     docker.unpin(new StackName("blog"), WEB);
     assertEquals(pinned, daemon.body(update));
 
     daemon.stub("GET /services/blog_web", 200, service.formatted(pinned));
     docker.unpin(new StackName("blog"), WEB);
-    assertEquals(pinned.replace("\"" + ON_PI1 + "\"", "").replace(",\"org.personalcontainers.pinned-to-files\":\"true\"", ""), daemon.body(update));
+    assertEquals(
+        pinned
+            .replace("\"" + ON_PI1 + "\"", "")
+            .replace(",\"org.personalcontainers.pinned-to-files\":\"true\"", ""),
+        daemon.body(update));
   }
 
   @Test

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Uses mountinfo lines from real nodes. */
 class MountTableTest {
@@ -120,14 +120,22 @@ class MountTableTest {
         List.of(new HostPath("/opt/docker"), new HostPath("/mnt/nfs")), TABLE.glusterMountPoints());
   }
 
-
   @Test
   void findsBindMountsOfDirectoryInAnotherProcess() {
     HostPath directory = new HostPath("/gluster/volumes/data/brick.1");
-    Predicate<String> isBound = mount -> TABLE.isBoundIn(directory, MountTable.parse("9 1 " + mount + " /data rw - ext4 x rw"));
+    Predicate<String> isBound =
+        mount ->
+            TABLE.isBoundIn(directory, MountTable.parse("9 1 " + mount + " /data rw - ext4 x rw"));
 
     assertEquals(
         List.of("7:9 /volumes/data/brick.1", "7:9 /volumes/data/brick.1/blog"),
-        Stream.of("7:9 /volumes/data/brick.1", "7:9 /volumes/data/brick.1/blog", "7:9 /volumes/data/brick.10", "7:9 /", "7:2 /volumes/data/brick.1").filter(isBound).toList());
+        Stream.of(
+                "7:9 /volumes/data/brick.1",
+                "7:9 /volumes/data/brick.1/blog",
+                "7:9 /volumes/data/brick.10",
+                "7:9 /",
+                "7:2 /volumes/data/brick.1")
+            .filter(isBound)
+            .toList());
   }
 }

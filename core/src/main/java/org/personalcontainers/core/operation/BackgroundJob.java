@@ -20,7 +20,8 @@ public sealed interface BackgroundJob {
   String description();
 
   /**
-   * Looks up each file of a brick through the mount, which makes Gluster restore missing copies.
+   * Looks up each file of a brick through the mount, which makes Gluster restore missing copies. A
+   * file from a local volume gets its Gluster ID, without which it cannot be copied.
    */
   record LookUpFiles(HostPath brick, HostPath mount) implements BackgroundJob {
     @Override
@@ -106,7 +107,7 @@ public sealed interface BackgroundJob {
    */
   record ChecksumBrick(HostPath brick, List<Integer> buckets, int round) implements BackgroundJob {
     public static final int BUCKETS = 256;
-    public static final int LAST_ROUND = 10;
+    public static final int LAST_ROUND = 12;
 
     public ChecksumBrick {
       buckets = List.copyOf(buckets);
@@ -119,17 +120,6 @@ public sealed interface BackgroundJob {
     @Override
     public String description() {
       return "compute the checksums of " + brick;
-    }
-  }
-
-  /**
-   * Looks up every file of a former local directory through the volume's mount. This gives the file
-   * its Gluster ID, without which it cannot be copied to other bricks.
-   */
-  record IndexFiles(HostPath brick, HostPath mountPoint) implements BackgroundJob {
-    @Override
-    public String description() {
-      return "index the files in " + brick;
     }
   }
 

@@ -75,7 +75,13 @@ record GrowDrill(boolean powerCut) implements Drill {
         for (String root : List.of("/opt/docker", brick)) {
           context.log("  " + writer.verify(node, root));
           String copy = describeFiles(node, root);
-context.check(copy.equals(files), "%s:%s has other files: %s".formatted(node, root, copy.lines().filter(line -> !files.contains(line)).limit(10).toList()));
+          context.check(
+              copy.equals(files),
+              "%s:%s has other files: %s"
+                  .formatted(
+                      node,
+                      root,
+                      copy.lines().filter(line -> !files.contains(line)).limit(10).toList()));
         }
       }
     }

@@ -18,24 +18,18 @@ public final class BrickFileWalker {
     boolean visit(Path relative, BasicFileAttributes attributes) throws IOException;
   }
 
-  /**
-   * Visits a directory before its content, and follows no links.
-   *
-   * @return false if an entry was removed or renamed before it was visited
-   */
-  public static boolean walk(Path root, Visitor visitor) throws IOException {
+  /** Visits a directory before its content, and follows no links. */
+  public static void walk(Path root, Visitor visitor) throws IOException {
     if (!Files.isDirectory(root)) {
       throw new IOException(root + " is not a directory");
     }
     Walk walk = new Walk(root.toRealPath(), visitor);
     Files.walkFileTree(walk.root, walk);
-    return walk.stable;
   }
 
   private static final class Walk extends SimpleFileVisitor<Path> {
     private final Path root;
     private final Visitor visitor;
-    private boolean stable = true;
 
     Walk(Path root, Visitor visitor) {
       this.root = root;
@@ -75,7 +69,6 @@ public final class BrickFileWalker {
       if (!(failure instanceof NoSuchFileException)) {
         throw failure;
       }
-      stable = false;
       return FileVisitResult.CONTINUE;
     }
   }

@@ -1,14 +1,11 @@
 package org.personalcontainers.gluster.host;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -42,10 +39,11 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
     walk(
         brick,
         file -> {
-          var _ = Files.exists(mount.resolve(brick.relativize(file)), LinkOption.NOFOLLOW_LINKS);
+          var _ = Files.exists(mount.resolve(file), LinkOption.NOFOLLOW_LINKS);
           progress.accept(done.incrementAndGet(), total);
         });
     requireMounted(mount);
+    runner.run(STALL_TIME, List.of("sync", "--file-system", job.brick().value()));
     return "";
   }
 
@@ -58,29 +56,12 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
   /** Visits the files and directories of a brick, and returns their number. */
   private static long walk(Path brick, Consumer<Path> action) throws IOException {
     AtomicLong count = new AtomicLong();
-    Files.walkFileTree(
+    BrickFileWalker.walk(
         brick,
-        new SimpleFileVisitor<Path>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-            return brick.relativize(directory).toString().startsWith(BrickProbe.METADATA)
-                ? FileVisitResult.SKIP_SUBTREE
-                : visitFile(directory, attributes);
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            count.incrementAndGet();
-            action.accept(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-            return e instanceof NoSuchFileException && !file.equals(brick)
-                ? FileVisitResult.CONTINUE
-                : super.visitFileFailed(file, e);
-          }
+        (file, _) -> {
+          count.incrementAndGet();
+          action.accept(file);
+          return true;
         });
     return count.get();
   }

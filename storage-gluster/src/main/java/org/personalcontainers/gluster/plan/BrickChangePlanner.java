@@ -270,7 +270,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     List<BrickLocation> compared =
         Stream.concat(Stream.of(source()), added.stream().filter(brick -> !bricks.isArbiter(brick)))
             .toList();
-    if (new BrickVerifier(steps, compared).verify()) {
+    if (new BrickVerifier(steps, context().spec(), compared).verify()) {
       record(new LedgerEntry.BricksVerified(volume(), added));
     }
   }

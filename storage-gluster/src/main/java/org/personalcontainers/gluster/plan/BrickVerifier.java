@@ -8,19 +8,24 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
 import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeSpec;
 
 /**
  * Compares the files of bricks while clients write. The first round reads every file. A write
  * during a round makes its bucket differ, so later rounds repeat only those buckets.
  *
- * @param bricks full replicas without pending heals; an arbiter has no content to compare
+ * @param bricks full replicas without pending heals; the first one is the source
  */
-record BrickVerifier(OperationSteps steps, List<BrickLocation> bricks) {
+record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation> bricks) {
+  /** A difference that lasts this long is not caused by a client's write. */
+  private static final int REPAIR_ROUND = 6;
+
   private static final String PHASE = "comparing checksums";
   private static final int MAX_EXAMPLES = 3;
 
@@ -44,12 +49,25 @@ record BrickVerifier(OperationSteps steps, List<BrickLocation> bricks) {
       if (differing.isEmpty()) {
         break;
       }
+      if (round == REPAIR_ROUND && !repair()) {
+        return false;
+      }
       if (round == ChecksumBrick.LAST_ROUND) {
         steps.fail(describeDifference(results.get()));
         return false;
       }
     }
     return true;
+  }
+
+  /** A power cut can remove a file from a new brick after Gluster has marked it as healed. */
+  private boolean repair() {
+    BrickLocation source = bricks.getFirst();
+    BackgroundJob lookUp = new BackgroundJob.LookUpFiles(source.path(), volume.mount());
+    BackgroundJob heal = new BackgroundJob.AwaitHeal(volume.name(), true);
+    String phase = "healing files that differ";
+    return steps.awaitJob(phase, source.node(), jobName("lookup"), lookUp).isPresent()
+        && steps.awaitJob(phase, source.node(), jobName("heal"), heal).isPresent();
   }
 
   private List<ChecksumBrick> jobs(List<Integer> buckets, int round) {
@@ -63,7 +81,7 @@ record BrickVerifier(OperationSteps steps, List<BrickLocation> bricks) {
       ChecksumBrick job = jobs.get(index);
       NodeName node = bricks.get(index).node();
       String failure = "cannot " + job.description() + " on " + node + ": ";
-      switch (steps.job(node, jobName(index, job.round()), job)) {
+      switch (steps.job(node, jobName(index + "-round-" + job.round()), job)) {
         case JobStatus.Running running ->
             slowest = fraction(running) < fraction(slowest) ? running : slowest;
         case JobStatus.Failed(String message) -> {
@@ -94,9 +112,9 @@ record BrickVerifier(OperationSteps steps, List<BrickLocation> bricks) {
   }
 
   /** A node can have two of the bricks, and an operation can compare several sets of bricks. */
-  private String jobName(int index, int round) {
+  private String jobName(String suffix) {
     String set = HexFormat.of().toHexDigits(locations().hashCode());
-    return "checksum-" + set + "-" + index + "-round-" + round;
+    return "checksum-" + set + "-" + suffix;
   }
 
   private String locations() {
@@ -124,10 +142,8 @@ record BrickVerifier(OperationSteps steps, List<BrickLocation> bricks) {
             .filter(path -> listings.stream().map(files -> files.get(path)).distinct().count() > 1)
             .limit(MAX_EXAMPLES)
             .collect(Collectors.joining(", "));
-    return "the files in %s differ%s; nothing was deleted; to repair the copies, run: pcctl volume heal %s --full"
+    return "the files in %s differ%s; nothing was deleted; write those files again through %s, or check the disks for errors"
         .formatted(
-            locations(),
-            examples.isEmpty() ? "" : ", for example " + examples,
-            steps.operation().task().volume().map(Object::toString).orElse("VOLUME"));
+            locations(), examples.isEmpty() ? "" : ", for example " + examples, volume.mount());
   }
 }

@@ -169,7 +169,8 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
           phase,
           task.source(),
           INDEX_JOB,
-          new BackgroundJob.IndexFiles(created.bricks().getFirst().path(), context.spec().mount()));
+          new BackgroundJob.LookUpFiles(
+              created.bricks().getFirst().path(), context.spec().mount()));
     }
   }
 

@@ -20,6 +20,7 @@ import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.OperationTask;
@@ -79,6 +80,14 @@ final class BrickVerifierTest {
   }
 
   @Test
+  void healsFileThatStaysMissing() throws IOException {
+    Files.delete(file(1, "same"));
+
+    assertEquals(Optional.empty(), verify(Instant.now().plusSeconds(3600)));
+    assertTrue(Files.exists(file(1, "same")));
+  }
+
+  @Test
   void failsOperationAndNamesFileThatStaysDifferent() throws IOException {
     Files.writeString(file(0, "damaged"), "content");
     Files.writeString(file(1, "damaged"), "");
@@ -99,14 +108,17 @@ final class BrickVerifierTest {
             new OperationTask.ChangeBricks(new VolumeName("docker"), bricks), "test", 1);
     Ledger ledger = Ledger.empty(new ClusterId("home")).with(operations);
     NodeStatus status = NodeStatus.builder(NODE).build();
-    for (int pass = 0; pass <= ChecksumBrick.LAST_ROUND; pass++) {
+    for (int pass = 0; pass < 2 * ChecksumBrick.LAST_ROUND; pass++) {
       PlanningInput input =
           new PlanningInput(
               SPEC,
               new TreeMap<>(Map.of(NODE, new Observation.Reachable(status, List.of()))),
               ledger);
       PlanBuilder builder = new PlanBuilder(input);
-      if (new BrickVerifier(new OperationSteps(operations.all().getFirst(), input, builder), bricks)
+      if (new BrickVerifier(
+              new OperationSteps(operations.all().getFirst(), input, builder),
+              SPEC.storage().volumes().firstEntry().getValue(),
+              bricks)
           .verify()) {
         return Optional.empty();
       }
@@ -115,15 +127,23 @@ final class BrickVerifierTest {
           return finished.message();
         }
         HostStep.StartJob start = (HostStep.StartJob) step;
-        ChecksumBrick job = (ChecksumBrick) start.job();
-        jobs.add(job);
-        String result =
-            new BrickChecksumCalculator(job, Path.of(job.brick().value()), InstantSource.fixed(now))
-                .calculate((_, _) -> {})
-                .encode();
+        String result = run(start.job(), now);
         status = status.withJob(start.id(), Optional.of(new JobStatus.Succeeded(result)));
       }
     }
     throw new AssertionError("the verification did not end");
+  }
+
+  /** A heal restores a missing file, but cannot detect damaged content. */
+  private String run(BackgroundJob job, Instant now) throws IOException {
+    if (job instanceof ChecksumBrick checksum) {
+      jobs.add(checksum);
+      return new BrickChecksumCalculator(
+              checksum, Path.of(checksum.brick().value()), InstantSource.fixed(now))
+          .calculate((_, _) -> {})
+          .encode();
+    }
+    Files.writeString(file(1, "same"), "content");
+    return "";
   }
 }

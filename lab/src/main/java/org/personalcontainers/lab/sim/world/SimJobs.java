@@ -36,7 +36,6 @@ final class SimJobs {
           withBrickDisk();
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
       case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
-      case BackgroundJob.IndexFiles _ -> new JobStatus.Succeeded("");
       case BackgroundJob.SetMountServers _ -> new JobStatus.Succeeded("");
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();
