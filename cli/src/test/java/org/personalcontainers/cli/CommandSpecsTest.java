@@ -48,6 +48,7 @@ final class CommandSpecsTest {
           "logs",
           "ls",
           "password",
+          "safe",
           "plan",
           "ps",
           "show",

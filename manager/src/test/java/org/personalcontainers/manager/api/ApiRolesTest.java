@@ -38,6 +38,8 @@ class ApiRolesTest {
       viewer GET /v1/status
       viewer GET /v1/health
       viewer GET /v1/approvals
+      viewer GET /v1/operations
+      viewer GET /v1/operations/{operation}
       viewer GET /v1/networks
       viewer GET /v1/volumes
       viewer GET /v1/usage
@@ -50,6 +52,7 @@ class ApiRolesTest {
       viewer GET /v1/history
       viewer GET /v1/nodes
       viewer GET /v1/nodes/{node}
+      viewer GET /v1/nodes/{node}/safety
       viewer GET /v1/stacks
       viewer GET /v1/stacks/{stack}/tasks
       viewer GET /v1/stacks/{stack}/history
@@ -103,6 +106,9 @@ class ApiRolesTest {
       admin POST /v1/nodes/{node}/label
       admin POST /v1/nodes/{node}/drain
       admin POST /v1/nodes/{node}/activate
+      admin POST /v1/operations/{operation}/cancel
+      admin POST /v1/operations/{operation}/retry
+      admin DELETE /v1/volumes/{volume}
       admin DELETE /v1/nodes/{node}
       admin GET /v1/keys
       admin POST /v1/keys
