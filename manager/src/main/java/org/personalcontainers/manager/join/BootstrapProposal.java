@@ -216,7 +216,7 @@ record BootstrapProposal(
     if (adopted.isPresent()) {
       return adopted.get().ledger(id, spec);
     }
-    Ledger empty = Ledger.empty(id).with(StorageTlsRecord.of(spec.storage().tls().orElse(false)));
+    Ledger empty = Ledger.empty(id).with(StorageTlsRecord.of(spec.storage().tls().orElse(true)));
     boolean isOutsideSwarm =
         parseObservation(candidates.require(candidates.self()).observation())
                 instanceof Observation.Reachable(var status, var jobs)
