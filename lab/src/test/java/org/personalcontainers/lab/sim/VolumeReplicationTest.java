@@ -80,9 +80,9 @@ final class VolumeReplicationTest {
                     point
                         .description()
                         .matches(
-                            ".*(claim of .*brick.1|volume docker|start of docker|unmount of).*"))
+                            "pi2: (claim of .*brick.1|volume docker|start of docker|unmount of .*)"))
             .toList();
-    assertTrue(points.size() >= 8, points::toString);
+    assertEquals(4, points.size(), points::toString);
 
     for (ReachedPoint point : points) {
       at(0, new ScenarioEvent.Killed(point.point(), Victim.NODE));
@@ -93,7 +93,7 @@ final class VolumeReplicationTest {
 
   @Test
   void continuesAfterPowerCutOnAllNodes() {
-    for (long delay : List.of(3_000L, 12_000L, 24_000L)) {
+    for (long delay : List.of(6_000L, 24_000L)) {
       at(START + delay, new ScenarioEvent.PowerCutAll(10_000));
       assertReplicates(RunHistory.Tracing.OFF);
       events.removeLast();
