@@ -114,8 +114,8 @@ firewall: true
 # Type: mapping. Default: GlusterFS with three or more nodes, otherwise local.
 storage:
   # gluster replicates each volume and mounts it on all nodes. local uses an unshared directory on
-  # each node, at the path of the first brick. An existing volume cannot change its driver; add a
-  # new volume instead.
+  # each node, at the path of the first brick. An existing local volume stays local until you run
+  # pcctl volume replicate. A replicated volume cannot become local.
   # Type: gluster or local. Default: gluster with three or more nodes, otherwise local.
   driver: gluster
 

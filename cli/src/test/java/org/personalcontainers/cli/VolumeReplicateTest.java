@@ -96,6 +96,13 @@ final class VolumeReplicateTest {
   }
 
   @Test
+  void admitOffersReplication() {
+    CliResult result = fixture.run("node", "admit", "pi9", "--yes");
+
+    assertTrue(result.err().contains("run: pcctl volume replicate docker"), result::toString);
+  }
+
+  @Test
   void refusesToChooseBetweenNodesWithFiles() {
     assertRefused("--from NODE", "docker");
   }

@@ -115,6 +115,20 @@ abstract class GlusterContract extends PoolContract {
   }
 
   @Test
+  void createsVolumeFromDirectoryThatAnEarlierAttemptHasMarked() {
+    List<NodePorts> nodes = pool(3);
+    NodePorts first = nodes.getFirst();
+    BrickLocation directory = createBricks(List.of(first), 1).getFirst();
+    assertDone(() -> first.gluster().createFromDirectory(DATA, directory));
+    assertDone(() -> first.gluster().delete(DATA));
+
+    assertDone(() -> first.gluster().createFromDirectory(DATA, directory));
+    assertDone(() -> first.gluster().start(DATA));
+
+    eventually(() -> brickIs(nodes.get(1), 0, Brick.State.ONLINE));
+  }
+
+  @Test
   void deletesUnstartedVolumeButBricksStayMarked() {
     List<NodePorts> nodes = pool(3);
     NodePorts first = nodes.getFirst();
