@@ -1,5 +1,6 @@
 package org.personalcontainers.core.plan;
 
+import org.personalcontainers.core.operation.OperationTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,9 @@ public final class NodeOutageSafetyCheck {
 
   /** A node that is already unreachable takes part in no operation. */
   private static boolean uses(PlanningInput input, Operation operation, NodeName node) {
+if (operation.task() instanceof OperationTask.ReplaceNode task && task.oldNode().equals(node) && !input.ledger().hasBrickOn(node)) {
+return false;
+}
     boolean hasDirectory =
         operation
             .task()

@@ -28,7 +28,8 @@ public final class PlanFormatter {
             .filter(node -> !waiting.subject().equals("node " + node))
             .map(node -> " on " + node)
             .orElse("");
-    return waiting.subject() + nodeSuffix + ": " + format(waiting.reason());
+    String reason = format(waiting.reason());
+return reason.startsWith(waiting.subject() + ": ") ? reason : waiting.subject() + nodeSuffix + ": " + reason;
   }
 
   private static String format(Reason reason) {
