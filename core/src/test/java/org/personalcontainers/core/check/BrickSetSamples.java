@@ -57,7 +57,7 @@ final class BrickSetSamples {
     List<Brick> bricks = new ArrayList<>(volume.bricks());
     bricks.add(new Brick(peer(PI4), NEW.getFirst().path(), Brick.State.ONLINE));
     return reporting(volume.toBuilder().bricks(bricks).replicas(4).build())
-        .write(new LedgerEntry.PeerCreated(PI4, peer(PI4)))
+        
         .write(new LedgerEntry.BrickAdditionPending(DOCKER, NEW, OLD))
         .write(new LedgerEntry.BricksAdded(DOCKER, NEW));
   }

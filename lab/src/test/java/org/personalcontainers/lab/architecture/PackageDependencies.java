@@ -120,8 +120,7 @@ record PackageDependencies(String root) {
                   "manager.health",
                   "manager.join",
                   "manager.membership",
-                  "manager.metrics",
-                  "manager.peer",
+                  "manager.metrics", "manager.node", "manager.peer",
                   "manager.peer.jgroups",
                   "manager.planner",
                   "manager.preview",
@@ -172,7 +171,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.node",
               Set.of(
-                  "manager.cluster",
+                  "manager.cluster", "manager.history", "manager.spec", "manager.user",
                   "manager.join",
                   "manager.reconciler",
                   "manager.stack",

@@ -134,7 +134,7 @@ class VolumeHealthCheckTest {
             .storage(PI1, backlog(4, 900))
             .storage(PI2, brick(true, Optional.empty(), HealBacklog.NONE, SplitBrain.NONE));
     String remedy = only(FindingCode.BRICK_EMPTIED, inputs).remedy();
-    assertTrue(remedy.contains("on pi2: mv " + BRICK + " " + BRICK + ".old\n"), remedy);
+    assertTrue(remedy.endsWith("pcctl cluster approvals"), remedy);
     VolumeList.Volume volume =
         new VolumeView(inputs.build().cluster(), inputs.findings()).all().volumes().getFirst();
     assertEquals(List.of(FindingCode.BRICK_EMPTIED), volume.findings());
