@@ -1,6 +1,5 @@
 package org.personalcontainers.core.plan;
 
-import org.personalcontainers.core.operation.OperationTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -77,9 +77,11 @@ public final class NodeOutageSafetyCheck {
 
   /** A node that is already unreachable takes part in no operation. */
   private static boolean uses(PlanningInput input, Operation operation, NodeName node) {
-if (operation.task() instanceof OperationTask.ReplaceNode task && task.oldNode().equals(node) && !input.ledger().hasBrickOn(node)) {
-return false;
-}
+    if (operation.task() instanceof OperationTask.ReplaceNode task
+        && task.oldNode().equals(node)
+        && !input.ledger().hasBrickOn(node)) {
+      return false;
+    }
     boolean hasDirectory =
         operation
             .task()

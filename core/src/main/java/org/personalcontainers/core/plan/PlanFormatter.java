@@ -29,7 +29,9 @@ public final class PlanFormatter {
             .map(node -> " on " + node)
             .orElse("");
     String reason = format(waiting.reason());
-return reason.startsWith(waiting.subject() + ": ") ? reason : waiting.subject() + nodeSuffix + ": " + reason;
+    return reason.startsWith(waiting.subject() + ": ")
+        ? reason
+        : waiting.subject() + nodeSuffix + ": " + reason;
   }
 
   private static String format(Reason reason) {

@@ -16,7 +16,7 @@ class InvariantsTest {
     return Stream.of(
             PlanSamples.all(),
             BrickSamples.all(),
-BrickSetSamples.all(),
+            BrickSetSamples.all(),
             SwarmSamples.all(),
             StackSamples.all(),
             MemberSamples.all(),

@@ -71,9 +71,9 @@ final class ReplaceNodeDrill implements Drill {
   private static void reinstall(DrillContext context, NodeName name) {
     long startNanos = System.nanoTime();
     context.lab().wipe(name);
-if (!context.node(name.value()).isRunning()) {
-context.boot(name);
-}
+    if (!context.node(name.value()).isRunning()) {
+      context.boot(name);
+    }
     new LabBootstrapper(context.lab()).writeJoinFiles();
     context.awaitHealthy(startNanos, name + " joined as a new node");
   }

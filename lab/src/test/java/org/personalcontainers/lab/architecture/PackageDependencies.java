@@ -120,7 +120,9 @@ record PackageDependencies(String root) {
                   "manager.health",
                   "manager.join",
                   "manager.membership",
-                  "manager.metrics", "manager.node", "manager.peer",
+                  "manager.metrics",
+                  "manager.node",
+                  "manager.peer",
                   "manager.peer.jgroups",
                   "manager.planner",
                   "manager.preview",
@@ -171,7 +173,10 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.node",
               Set.of(
-                  "manager.cluster", "manager.history", "manager.spec", "manager.user",
+                  "manager.cluster",
+                  "manager.history",
+                  "manager.spec",
+                  "manager.user",
                   "manager.join",
                   "manager.reconciler",
                   "manager.stack",

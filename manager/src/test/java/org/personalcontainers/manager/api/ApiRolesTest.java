@@ -103,6 +103,7 @@ class ApiRolesTest {
       admin GET /v1/nodes/{node}/support-files
       admin POST /v1/nodes/{node}/admit
       admin POST /v1/nodes/{node}/replace
+      admin POST /v1/nodes/{node}/replace-with/{successor}
       admin POST /v1/nodes/{node}/label
       admin POST /v1/nodes/{node}/drain
       admin POST /v1/nodes/{node}/activate
