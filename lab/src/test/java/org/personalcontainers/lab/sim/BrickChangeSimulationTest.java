@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
@@ -20,6 +22,7 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
@@ -122,6 +125,28 @@ final class BrickChangeSimulationTest {
     assertFalse(result.outcome() instanceof Outcome.Failed, result.outcome().describe());
     assertEquals(1, result.interventions().approvals());
     assertTrue(result.history().stream().anyMatch(line -> line.contains("BricksVerified")));
+  }
+
+  @Test
+  void replacesRunningNodeDespitePowerCut() {
+    NodeName old = SpecGenerator.name(4);
+    BrickLocation brick = new BrickLocation(old, on(4).brickRoot(), 1, new BrickId("old"));
+    OperationTask task = new OperationTask.ReplaceNode(old, SpecGenerator.name(3), List.of(brick));
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      SimRandom random = SimRandom.of(seed);
+      List<ScheduledEvent> events =
+          List.of(
+              edit(0, on(1, 2, 4).toBuilder().nodes(List.of()).build()),
+              at(1_000, new ScenarioEvent.OperationRequested(task)),
+              at(
+                  random.between(2_000, 30_000),
+                  new ScenarioEvent.PowerCut(SpecGenerator.name(random.between(1, 4)), 20_000)));
+      Simulation.Result result = run(seed, on(1, 2, 4), events);
+      assertEquals(new Outcome.Converged(), result.outcome(), "seed " + seed);
+      assertTrue(
+          result.history().stream().anyMatch(line -> line.contains("replaced node pi4")),
+          "seed " + seed);
+    }
   }
 
   private static ScheduledEvent edit(long delay, VolumeSpec volume) {
