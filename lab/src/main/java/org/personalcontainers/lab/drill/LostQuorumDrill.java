@@ -17,10 +17,13 @@ import org.personalcontainers.lab.real.RealNode;
 
 /**
  * Loses two of three nodes, recovers on the survivor and grows the cluster again. The lost nodes
- * then return with their own quorum, and one of them is admitted again.
+ * return with their own quorum, and are admitted again.
+ *
+ * @param withNewNodes whether the cluster grows with two new nodes, or with the lost ones
  */
-final class LostQuorumDrill implements Drill {
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+record LostQuorumDrill(boolean withNewNodes) implements Drill {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration GROWTH_TIMEOUT = Duration.ofMinutes(8);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
   private static final String SURVIVOR = "pi2";
   private static final List<NodeName> LOST = List.of(new NodeName("pi1"), new NodeName("pi3"));
@@ -47,12 +50,14 @@ final class LostQuorumDrill implements Drill {
 
   @Override
   public String name() {
-    return "lost-quorum";
+    return withNewNodes ? "lost-quorum" : "readmit-lost";
   }
 
   @Override
   public String description() {
-    return "lose two of three nodes, recover and grow again; the old nodes must do no harm";
+    return withNewNodes
+        ? "lose two of three nodes, recover and grow again; the old nodes must do no harm"
+        : "lose two of three nodes, recover and admit both again; they must get new bricks";
   }
 
   @Override
@@ -69,9 +74,15 @@ final class LostQuorumDrill implements Drill {
     try (ChecksumWriter writer = ChecksumWriter.start(survivor)) {
       Phases phases = new Phases(context, survivor, writer);
       phases.recover();
-      phases.grow();
+      if (withNewNodes) {
+        phases.grow();
+      }
       phases.returnOldNodes();
       phases.readmit(context.node("pi1"));
+      if (!withNewNodes) {
+        phases.readmit(context.node("pi3"));
+        phases.awaitBricks("pi1", "pi2", "pi3");
+      }
     }
   }
 
@@ -107,10 +118,8 @@ final class LostQuorumDrill implements Drill {
     }
 
     void grow() {
-      long startNanos = System.nanoTime();
       context.lab().addNodes(2).forEach(this::writeJoinFile);
       awaitBricks("pi2", "pi4", "pi5");
-      log("three verified bricks", startNanos);
     }
 
     void returnOldNodes() {
@@ -167,28 +176,22 @@ final class LostQuorumDrill implements Drill {
       log(old + " admitted again", startNanos);
       context.log(writer.verify(old));
 
-      String yaml = survivor.output("pcctl", "cluster", "show", "--output", "yaml");
-      String moved = yaml.replaceFirst("(?m)^( +)replicas: 3.*$", "$1nodes: [pi1, pi2, pi4]");
-      context.check(!moved.equals(yaml), "the spec has no three replicas: " + yaml);
-      survivor.output(
-          "sh",
-          "-c",
-          "printf %s \"$1\" | pcctl cluster apply --yes --no-wait --file -",
-          "sh",
-          moved);
-      awaitBricks("pi1", "pi2", "pi4");
-      log(old + " has a new brick", startNanos);
       context.check(!bricks().list().contains(old + ":" + oldBrick), "the old brick is in use");
       old.output("test", "-f", STALE_FILE.replace("/opt/docker", oldBrick));
       verifyData();
     }
 
     private Optional<ApprovalList.Approval> approval() {
-      return read(ApprovalList.class, "cluster", "approvals").approvals().stream().findFirst();
+      return read(ApprovalList.class, "cluster", "approvals").approvals().stream()
+          .filter(approval -> approval.state() == ApprovalList.State.PENDING)
+          .findFirst();
     }
 
-    private void awaitBricks(String... nodes) {
-      await(
+    void awaitBricks(String... nodes) {
+      long startNanos = System.nanoTime();
+      Await.until(
+          GROWTH_TIMEOUT,
+          POLL_INTERVAL,
           "verified bricks on " + List.of(nodes),
           () ->
               bricks().list().stream()
@@ -197,8 +200,10 @@ final class LostQuorumDrill implements Drill {
                       .toList()
                       .equals(List.of(nodes))
                   && operationsSucceeded());
+      log("three verified bricks", startNanos);
       writer.awaitWrites();
       bricks().verify(writer);
+      verifyData();
     }
 
     private boolean operationsSucceeded() {

@@ -58,7 +58,7 @@ final class LostMajorityTest {
   private static final SortedSet<NodeName> LOST = new TreeSet<>(Set.of(pi(1), pi(3)));
 
   private final List<ScheduledEvent> events = new ArrayList<>();
-  private ClusterSpec spec = spec(3, "");
+  private ClusterSpec spec = spec(3, "storage: {tls: true}\n");
   private Plan lastPlan = new Plan(List.of(), List.of());
   private final Set<Step> steps = new HashSet<>();
   private final List<PlanningInput> recoveryInputs = new ArrayList<>();

@@ -28,6 +28,9 @@ public final class StorageTlsPlanner implements ResourcePlanner {
     boolean enabled = input.ledger().usesStorageTls();
     boolean needsCertificates = enabled || input.spec().storage().tls().orElse(false);
     for (NodeName node : input.spec().nodes().keySet()) {
+      if (input.ledger().lostNodes().contains(node)) {
+        continue;
+      }
       input
           .storageTls(node)
           .ifPresent(
