@@ -1,13 +1,13 @@
 package org.personalcontainers.lab.drill;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.lab.image.ImageStore;
-import org.personalcontainers.lab.real.LabHome;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.lab.cluster.LabIngress;
 import org.personalcontainers.lab.real.RealNode;
 
 /** Renews a storage certificate without downtime, then turns storage TLS off and on again. */
@@ -22,7 +22,7 @@ final class StorageTlsDrill implements Drill {
       services:
         app:
           image: IMAGE
-          entrypoint: [sh, -c, "trap 'echo stop >> /data/log; exit' TERM WINCH; echo start >> /data/log; sleep 1000 & wait"]
+          entrypoint: [sh, -c, "trap 'echo stop >> /data/log; exit' TERM; echo start >> /data/log; sleep 1000 & wait"]
           volumes: [/opt/docker/services/storage-tls:/data]
       """;
 
@@ -40,15 +40,13 @@ final class StorageTlsDrill implements Drill {
   public void run(DrillContext context) {
     RealNode pi1 = context.node("pi1");
     RealNode pi2 = context.node("pi2");
-    ImageStore images = ImageStore.of(LabHome.fromEnvironment(), context::log);
-    Path archive = images.archive("httpd");
-    context.nodes().forEach(node -> node.load(archive));
+    new LabIngress(context.lab()).loadApp(context::log);
     pi1.output(
         "sh",
         "-c",
         "printf %s \"$1\" > /run/tls.yml && pcctl stack deploy /run/tls.yml --yes",
         "sh",
-        STACK.replace("IMAGE", images.name("httpd").toString()));
+        STACK.replace("IMAGE", LabIngress.PODINFO));
     try (ChecksumWriter writer = ChecksumWriter.start(pi2)) {
       renew(context, pi2);
       awaitLog(context, "start");
@@ -93,18 +91,12 @@ final class StorageTlsDrill implements Drill {
         "sh", "-c", "printf %s \"$1\" | pcctl cluster apply --yes --no-wait --file -", "sh", yaml);
     context.await(TIMEOUT, "an approval request", () -> approval(node).isPresent());
     writer.awaitWrites();
+    long before = lastSucceeded(node);
     long startNanos = System.nanoTime();
     context.log(
         node.outputWithin(
             TIMEOUT, "pcctl", "cluster", "approve", approval(node).orElseThrow(), "--yes"));
-    context.await(
-        TIMEOUT,
-        "the operation to finish",
-        () -> {
-          String operations = node.output("pcctl", "operation", "ls", "--output", "json");
-          return operations.contains("TLS " + (enabled ? "on" : "off"))
-              && !operations.contains("RUNNING");
-        });
+    context.await(TIMEOUT, "the operation to succeed", () -> lastSucceeded(node) > before);
     context.log(
         "  TLS turned %s after %.1f s"
             .formatted(enabled ? "on" : "off", DrillContext.secondsSince(startNanos)));
@@ -112,6 +104,18 @@ final class StorageTlsDrill implements Drill {
     context.check(
         node.shell("gluster volume info docker").contains("server.ssl: on") == enabled,
         "the volume has the wrong setting");
+  }
+
+  private static long lastSucceeded(RealNode node) {
+    String json = node.output("pcctl", "operation", "ls", "--output", "json");
+    return JsonCodec.of(OperationList.class)
+        .read(json.getBytes(StandardCharsets.UTF_8))
+        .operations()
+        .stream()
+        .filter(operation -> operation.state() == Operation.State.SUCCEEDED)
+        .mapToLong(operation -> operation.id().number())
+        .max()
+        .orElse(0);
   }
 
   private static Optional<String> approval(RealNode node) {

@@ -175,14 +175,15 @@ public final class SecurityDrill {
         expected, client.handshake(pi1.address(), port), client + " on port " + port);
   }
 
-  /**
-   * Checks only that glusterd rejects changes. It has no TLS and reveals information to any client.
-   */
+  /** Without a node's certificate, glusterd must neither reveal nor change anything. */
   private void checkGlusterPool() {
     String remote = "--remote-host=" + pi1.address();
-    output.report(
-        "  without the firewall, glusterd reveals to the attacker: "
-            + mallory.run("timeout", "20", "gluster", remote, "--mode=script", "volume", "info"));
+    SecurityAssertions.check(
+        !mallory
+            .run("timeout", "20", "gluster", remote, "--mode=script", "volume", "info")
+            .out()
+            .contains("docker"),
+        "glusterd revealed the volume to the attacker");
     mallory.run("timeout", "20", "gluster", remote, "--mode=script", "volume", "stop", "docker");
     mallory.run("timeout", "20", "gluster", "--mode=script", "peer", "probe", pi1.address());
     SecurityAssertions.check(

@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.certificates;
+package org.personalcontainers.manager.join;
 
 import java.time.Instant;
 import java.time.InstantSource;
@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.step.HostStep;
-import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentStore;
