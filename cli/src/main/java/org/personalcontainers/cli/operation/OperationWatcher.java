@@ -73,7 +73,8 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
           progress.show(List.of());
           return item;
         }
-        if (!waitsFor(item, PlanResponse.Kind.APPROVAL)) {
+        boolean hasDetails = item.progress().isPresent() || !item.waiting().isEmpty();
+        if ((hasDetails || unchanged) && !waitsFor(item, PlanResponse.Kind.APPROVAL)) {
           progress.show(OperationText.progress(item));
         }
         if (!approve(item, progress, confirmed)

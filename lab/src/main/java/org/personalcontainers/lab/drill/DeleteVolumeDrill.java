@@ -39,7 +39,8 @@ final class DeleteVolumeDrill implements Drill {
   @Override
   public void run(DrillContext context) {
     RealNode first = context.node("pi1");
-    String original = first.output("pcctl", "cluster", "show", "--output", "yaml");
+    String original =
+        first.output("pcctl", "cluster", "show", "--output", "yaml").replaceAll(" +#.*", "");
     String withMedia =
         original.replaceFirst(
             "\n  volumes:\n", "\n  volumes:\n    media: {mount: " + MOUNT + "}\n");

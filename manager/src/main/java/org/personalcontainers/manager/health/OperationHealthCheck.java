@@ -43,7 +43,7 @@ final class OperationHealthCheck implements HealthCheck {
               .formatted(
                   failed.id(),
                   failed.task().description(),
-                  failed.message().orElse("unknown error")),
+                  failed.message().orElse("unknown error").replaceFirst("\\.$", "")),
           required
               ? "Fix the cause, then run: pcctl operation retry " + failed.id()
               : "Fix the cause, then start it again. For details, run: pcctl operation show "

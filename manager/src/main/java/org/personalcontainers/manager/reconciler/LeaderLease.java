@@ -69,10 +69,11 @@ final class LeaderLease {
    * @param observer receives the result, even if leadership has ended by then
    */
   void commit(
-      ClusterState next,
+      ClusterState proposed,
       List<DocumentWrite> writes,
       Consumer<CommitResult> observer,
       Runnable callback) {
+    ClusterState next = stateStore.withTimestamps(proposed);
     if (next.equals(state()) && writes.isEmpty()) {
       submit(result -> stateStore.confirmLeadership(term, both(observer, result)), callback);
     } else {

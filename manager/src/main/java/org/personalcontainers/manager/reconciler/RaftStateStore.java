@@ -76,14 +76,17 @@ public final class RaftStateStore implements StateStore {
   }
 
   @Override
+  public ClusterState withTimestamps(ClusterState state) {
+    Ledger ledger = state.ledger();
+    return state.with(ledger.with(ledger.operations().stamped(Instant.now())));
+  }
+
+  @Override
   public void commit(
       long term,
-      ClusterState proposed,
+      ClusterState next,
       List<DocumentWrite> extraWrites,
       Consumer<CommitResult> callback) {
-    // The planner has no clock, so the operations that it starts and ends get their times here.
-    Ledger ledger = proposed.ledger();
-    ClusterState next = proposed.with(ledger.with(ledger.operations().stamped(Instant.now())));
     List<DocumentWrite> writes = new ArrayList<>(extraWrites);
     writes.add(
         ClusterStateDocument.write(

@@ -33,4 +33,9 @@ public interface StateStore {
    */
   void commit(
       long term, ClusterState next, List<DocumentWrite> writes, Consumer<CommitResult> callback);
+
+  /** Sets the times of the operations that the planner, which has no clock, started or ended. */
+  default ClusterState withTimestamps(ClusterState state) {
+    return state;
+  }
 }

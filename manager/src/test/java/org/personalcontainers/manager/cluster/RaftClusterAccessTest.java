@@ -11,7 +11,10 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterEvent;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
@@ -80,15 +83,15 @@ class RaftClusterAccessTest {
       DocumentWrite write =
           new DocumentWrite.Put(DOCUMENT, DocumentWrite.ABSENT, DocumentContent.of("{}"));
       StateChangeRequest change =
-          old -> new StateChangeRequest.Proposal.Accepted(old.withSpec(old.spec()), List.of(write));
+          old ->
+              new StateChangeRequest.Proposal.Accepted(
+                  withOperation(old.withSpec(old.spec())), List.of(write));
       assertEquals(new CommitResult.Committed(), changeWithRetry(cluster, change));
 
       assertEquals(2, cluster.state().orElseThrow().ledger().revision());
       assertTrue(cluster.documents().containsKey(DOCUMENT));
       assertTrue(cluster.changes() > changesBefore);
-      eventually(
-          "a pass with the new revision",
-          () -> cluster.lastPass().stream().anyMatch(t -> t.state().ledger().revision() == 2));
+      eventually("a pass with the operation's times", () -> hasFinishedOperation(cluster));
       assertEquals(
           new CommitResult.Rejected("no"),
           changeWithRetry(cluster, _ -> new StateChangeRequest.Proposal.Rejected("no")));
@@ -131,5 +134,17 @@ class RaftClusterAccessTest {
     @Override
     public void dispatch(
         Fence fence, NodeStep step, long deadline, Consumer<StepResult> callback) {}
+  }
+
+  /** The planner ends this operation at once, because the volume does not exist. */
+  private static ClusterState withOperation(ClusterState state) {
+    OperationTask task = new OperationTask.DeleteVolume(new VolumeName("media"));
+    return state.with(state.ledger().with(Operations.NONE.withStarted(task, "alice", 2)));
+  }
+
+  private static boolean hasFinishedOperation(RaftClusterAccess cluster) {
+    return cluster.lastPass().stream()
+        .flatMap(pass -> pass.state().ledger().operations().all().stream())
+        .anyMatch(operation -> operation.finishedAt().isPresent());
   }
 }

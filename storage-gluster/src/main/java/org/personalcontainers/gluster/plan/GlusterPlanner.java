@@ -61,8 +61,8 @@ public final class GlusterPlanner implements ResourcePlanner {
         builder.addWaiting(
             "volume " + volume,
             new Reason.Advisory(
-                "not in cluster.yml",
-                "to delete the volume and its files, run: pcctl volume rm " + volume));
+                "the volume is not in cluster.yml, but its files are kept",
+                "delete them with: pcctl volume rm " + volume));
       }
     }
   }
