@@ -14,6 +14,7 @@ final class LostRaftLogsDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofSeconds(75);
   private static final String MANAGER = "personal-containers-manager";
   private static final String RAFT = "/var/lib/personal-containers/manager/raft";
+  private static final String REMEDY = "pcctl cluster recover";
   private static final String DELETE = "rm -r log snapshots";
   private static final String CORRUPT =
       """
@@ -54,7 +55,7 @@ final class LostRaftLogsDrill implements Drill {
 
   private static void loseAndRecover(DrillContext context, String fault, String script) {
     RealNode first = context.node("pi1");
-    first.shell("echo value | pcctl secret set " + fault);
+    first.shell("pcctl secret set " + fault + " --random --yes");
     first.output("pcctl", "node", "label", "pi1", "logs=" + fault, "--yes");
     context.await(
         TIMEOUT,
@@ -75,6 +76,7 @@ final class LostRaftLogsDrill implements Drill {
                 node.shell(
                     "systemctl unmask --runtime %1$s && systemctl start --no-block %1$s"
                         .formatted(MANAGER)));
+    context.nodes().forEach(node -> node.output("systemctl", "start", MANAGER));
     awaitRemedy(context, first);
 
     long startNanos = System.nanoTime();
@@ -92,16 +94,20 @@ final class LostRaftLogsDrill implements Drill {
   }
 
   private static void awaitRemedy(DrillContext context, RealNode node) {
-    for (String command : List.of("status", "bootstrap --dry-run")) {
-      String script = "PCCTL_NO_RETRY=1 pcctl cluster " + command + " 2>&1";
-      if (command.equals("status") || ManagerProbe.reportedLeader(node).isEmpty()) {
-        context.await(
-            TIMEOUT,
-            "cluster " + command + " to suggest a recovery",
-            () -> node.run("sh", "-c", script).text().contains("pcctl cluster recover"));
-        context.log(node.run("sh", "-c", script).text().indent(4).stripTrailing());
-      }
+    context.await(
+        TIMEOUT,
+        "the status to suggest a recovery",
+        () -> pcctl(node, "cluster status").contains(REMEDY));
+    String status = pcctl(node, "cluster status");
+    context.log(status.indent(4).stripTrailing());
+    if (status.contains("has no cluster state")) {
+      String bootstrap = pcctl(node, "cluster bootstrap --dry-run");
+      context.check(bootstrap.contains(REMEDY), "bootstrap suggests no recovery: " + bootstrap);
     }
+  }
+
+  private static String pcctl(RealNode node, String arguments) {
+    return node.run("sh", "-c", "PCCTL_NO_RETRY=1 pcctl " + arguments + " 2>&1").text();
   }
 
   /** Only a manager with the newest export accepts the command. */
