@@ -119,7 +119,7 @@ public record StorageRecoveryAssessment(
       case NO_COPY -> List.of("no remaining node has a copy of the files");
       case UNKNOWN ->
           List.of(
-              "the remaining brick cannot be checked: its node, its disk or glusterd is unavailable");
+              "the remaining brick cannot be checked yet, so it may be stale or an arbiter; glusterd is slow for a minute after a failure, so run the command again; if this persists, check glusterd and the disk");
     };
   }
 

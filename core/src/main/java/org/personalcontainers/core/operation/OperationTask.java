@@ -150,7 +150,6 @@ public sealed interface OperationTask {
    * operator's approval of the forced steps.
    *
    * @param survivors the remaining nodes, starting with the one that has the recovered Raft store
-   * @param lostNodes empty if only the Raft store was rebuilt
    */
   record RecoverCluster(List<NodeName> survivors, SortedSet<NodeName> lostNodes)
       implements OperationTask {

@@ -66,7 +66,12 @@ public record ApiContext(
    * its first commit.
    */
   private ApiException stateUnavailable(RaftRole before) {
-    if (cluster.hasDamagedLog() && (!cluster.isMember() || before instanceof RaftRole.Leader)) {
+    if (cluster.hasDamagedLog() && cluster.isMember() && !(before instanceof RaftRole.Leader)) {
+      return ApiException.noLeader(
+          "the manager's Raft log is lost or damaged (RAFT_LOG_DAMAGED), and it has not received the cluster state from another manager yet",
+          "try again; if no manager has an intact log, run: pcctl cluster recover");
+    }
+    if (cluster.hasDamagedLog()) {
       return ApiException.conflict(
           "the manager has no cluster state, because its Raft log is lost or damaged (RAFT_LOG_DAMAGED); running services are not affected",
           "to rebuild the state from the last export, run on a manager node: pcctl cluster recover");

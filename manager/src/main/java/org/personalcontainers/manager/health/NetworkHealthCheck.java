@@ -43,6 +43,10 @@ final class NetworkHealthCheck implements HealthCheck {
 
   @Override
   public void check(HealthInput input, FindingCollector findings) {
+    if (findings.has(FindingCode.MANAGER_REVOKED)) {
+      // The cluster blocks a removed node on purpose, so its ports must not be opened.
+      return;
+    }
     SortedMap<NodeName, NetworkHealth> reports = new TreeMap<>();
     input
         .nodes()

@@ -23,8 +23,8 @@ final class RevokedManagerHealthCheck implements HealthCheck {
                     EventSubject.CLUSTER,
                     "Node %s has revoked the key of the manager on %s, so the cluster continues without %s. Changes and files written here do not reach it."
                         .formatted(node, input.self(), input.self()),
-                    "Check with pcctl cluster status on %s. Then reset %s as described under \"An old node returns\" in docs/guides/disaster-recovery.md"
-                        .formatted(node, input.self()));
+                    "Check with pcctl cluster status on %s. Then power off or reset each node that it does not list; see \"An old node returns\" in docs/guides/disaster-recovery.md"
+                        .formatted(node));
               }
             });
   }

@@ -81,7 +81,11 @@ final class HealthInputs {
 
   /** Neither the node's agent nor its manager responds. Other nodes' observations do not change. */
   HealthInputs unreachable(NodeName node) {
-    cluster.observe(node, new Observation.Unreachable("no route to host", Duration.ofMinutes(1)));
+    return unreachable(node, "no route to host");
+  }
+
+  HealthInputs unreachable(NodeName node, String reason) {
+    cluster.observe(node, new Observation.Unreachable(reason, Duration.ofMinutes(1)));
     nodes.remove(node);
     return managerUnreachable(node);
   }
