@@ -16,20 +16,26 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.LedgerWriter;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.reconciler.ClusterState;
@@ -163,6 +169,26 @@ final class OperationCommandsTest {
     assertTrue(planStart().waiting().toString().contains("pcctl operation retry 1"));
     expect("operation retry 1 --yes", ExitCode.SUCCESS, "Retrying");
     assertEquals(1, planStart().steps().size());
+  }
+
+  @Test
+  void specChangeShowsEarlierOperationButDoesNotWaitForIt() {
+    VolumeName media = new VolumeName("media");
+    BrickLocation brick =
+        new BrickLocation(new NodeName("pi1"), new HostPath("/data"), 1, new BrickId("a"));
+    Ledger ledger =
+        ((LedgerWriter.Outcome.Written)
+                LedgerWriter.write(ledger(), new LedgerEntry.DirectoryPending(media, brick)))
+            .ledger();
+    Operations started =
+        Operations.NONE.withStarted(
+            new OperationTask.DeleteVolume(media), "alice", ledger.revision());
+    change(state -> state.with(ledger.with(started.with(started.all().getFirst().withApproval()))));
+    expect(
+        "node label pi1 disk=ssd --yes",
+        ExitCode.SUCCESS,
+        "operation 1 (delete volume media): unmounting the volume (0%)");
+    assertTrue(ledger().operations().isRunning(OperationId.of(1)));
   }
 
   private Plan planStart() {
