@@ -20,10 +20,10 @@ public sealed interface BackgroundJob {
   String description();
 
   /**
-   * Looks up each file of a brick through the mount, which makes Gluster restore missing copies. A
+   * Looks up each file of a brick through a mount, which makes Gluster restore missing copies. A
    * file from a local volume gets its Gluster ID, without which it cannot be copied.
    */
-  record LookUpFiles(HostPath brick, HostPath mount) implements BackgroundJob {
+  record LookUpFiles(VolumeName volume, HostPath brick) implements BackgroundJob {
     @Override
     public String description() {
       return "check the files in " + brick;
@@ -107,7 +107,7 @@ public sealed interface BackgroundJob {
    */
   record ChecksumBrick(HostPath brick, List<Integer> buckets, int round) implements BackgroundJob {
     public static final int BUCKETS = 256;
-    public static final int LAST_ROUND = 12;
+    public static final int LAST_ROUND = 10;
 
     public ChecksumBrick {
       buckets = List.copyOf(buckets);

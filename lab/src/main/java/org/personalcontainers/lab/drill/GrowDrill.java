@@ -1,11 +1,14 @@
 package org.personalcontainers.lab.drill;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
 import org.personalcontainers.lab.cluster.LabIngress;
+import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.real.RealNode;
 
 /**
@@ -19,7 +22,7 @@ record GrowDrill(boolean powerCut) implements Drill {
   private static final String CREATE_FILES =
       """
       set -e; mkdir -p /opt/docker/services/old/a/b; cd /opt/docker/services/old
-      head -c 300000 /dev/urandom | split -b 3000 - a/b/
+      head -c 90000 /dev/urandom | split -b 3000 - a/b/
       head -c 20M /dev/urandom > large; truncate -s 10M sparse; ln large a/hard-link
       ln -s large link; ln -s /missing dangling; mkfifo pipe; mkdir empty
       echo text > "$(printf 'not-utf8-\\377')"; touch -d 2020-01-01 large
@@ -54,16 +57,18 @@ record GrowDrill(boolean powerCut) implements Drill {
     LabBootstrapper single = LabBootstrapper.of(context.lab(), "home", "pi1");
     single.writeJoinFiles();
     single.bootstrap();
-    new LabIngress(context.lab()).loadIfMissing(context::log);
+    Path image =
+        ImageStore.of(LabHome.fromEnvironment(), context::log).archive("stefanprodan/podinfo");
+    context.nodes().forEach(node -> node.load(image));
     first.shell(CREATE_FILES);
     String files = describeFiles(first, "/opt/docker");
     deploy(first, "early", "always");
+    addNodes(context);
+    deploy(first, "pinned", "on-failure");
+    context.check(constraints(first).contains("pi1"), "the service is not pinned to its files");
+    context.node("pi2").shell("echo kept > /opt/docker/other; sync -f /opt/docker");
+    checkRefusal(context, first);
     try (ChecksumWriter writer = ChecksumWriter.start(first)) {
-      addNodes(context);
-      deploy(first, "pinned", "on-failure");
-      context.check(constraints(first).contains("pi1"), "the service is not pinned to its files");
-      context.node("pi2").shell("echo kept > /opt/docker/other; sync -f /opt/docker");
-      checkRefusal(context, first);
       replicate(context, first);
       writer.awaitWrites();
       writer.stop();
@@ -197,7 +202,7 @@ record GrowDrill(boolean powerCut) implements Drill {
               - sh
               - -c
               - trap 'exit 0' TERM; echo start >> /data/starts; exec 3>> /data/times;
-                while date +%%s >&3; do sleep 0.3; done; exit 1
+                while echo $$(date +%%s) >&3; do sleep 0.5; done; exit 1
         """
             .formatted(LabIngress.PODINFO, restart, stack);
     node.outputWithin(

@@ -29,28 +29,65 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
 
   private static final int MAX_ATTEMPTS = 15;
 
-  /** A file that cannot be looked up is left to the heal, which reports it. */
-  public String lookUpFiles(BackgroundJob.LookUpFiles job) throws IOException {
+  /**
+   * Uses a new mount, because a client that has seen a directory while it was pending heal does not
+   * restore its missing entries. A file that cannot be looked up is left to the heal, which reports
+   * it.
+   */
+  public String lookUpFiles(BackgroundJob.LookUpFiles job)
+      throws IOException, InterruptedException {
     Path brick = Path.of(job.brick().value());
-    Path mount = Path.of(job.mount().value());
-    requireMounted(mount);
+    Path mount = Path.of(PendingHealLookup.MOUNT_ROOT + job.volume() + ".lookup");
     long total = walk(brick, _ -> {});
     AtomicLong done = new AtomicLong();
-    walk(
-        brick,
-        file -> {
-          var _ = Files.exists(mount.resolve(file), LinkOption.NOFOLLOW_LINKS);
-          progress.accept(done.incrementAndGet(), total);
-        });
-    requireMounted(mount);
+    try {
+      mount(job.volume(), mount);
+      walk(
+          brick,
+          file -> {
+            var _ = Files.exists(mount.resolve(file), LinkOption.NOFOLLOW_LINKS);
+            progress.accept(done.incrementAndGet(), total);
+          });
+      if (!isMounted(mount)) {
+        throw new IOException("the temporary mount at " + mount + " was removed");
+      }
+    } finally {
+      unmount(mount);
+    }
     runner.run(STALL_TIME, List.of("sync", "--file-system", job.brick().value()));
     return "";
   }
 
-  private static void requireMounted(Path mount) throws IOException {
-    if (!Files.getFileStore(mount).type().equals("fuse.glusterfs")) {
-      throw new IOException("the volume is not mounted at " + mount);
+  /** Retries, because the bricks may still be starting after a boot. */
+  private void mount(VolumeName volume, Path mount) throws IOException, InterruptedException {
+    unmount(mount);
+    Files.createDirectories(mount);
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      runner.run(
+          TIMEOUT,
+          List.of(
+              "mount",
+              "-t",
+              "glusterfs",
+              "-o",
+              "nosuid,nodev",
+              "localhost:/" + volume,
+              mount.toString()));
+      if (isMounted(mount)) {
+        return;
+      }
+      Thread.sleep(POLL_INTERVAL);
     }
+    throw new IOException(
+        "cannot mount the volume; for details, run: pcctl volume status " + volume);
+  }
+
+  private void unmount(Path mount) {
+    runner.run(TIMEOUT, List.of("umount", "--lazy", mount.toString()));
+  }
+
+  private static boolean isMounted(Path mount) throws IOException {
+    return Files.getFileStore(mount).type().equals("fuse.glusterfs");
   }
 
   /** Visits the files and directories of a brick, and returns their number. */

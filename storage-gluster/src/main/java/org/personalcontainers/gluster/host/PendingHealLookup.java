@@ -23,7 +23,7 @@ final class PendingHealLookup {
   /** The remaining files are handled by the next heal step. */
   private static final int MAX_FILES = 64;
 
-  private static final String MOUNT_ROOT = "/run/personal-containers-heal/";
+  static final String MOUNT_ROOT = "/run/personal-containers-heal/";
   private static final Pattern GFID =
       Pattern.compile("<gfid:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})>");
 

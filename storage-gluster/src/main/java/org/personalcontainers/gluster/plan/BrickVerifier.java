@@ -23,8 +23,8 @@ import org.personalcontainers.core.spec.VolumeSpec;
  * @param bricks full replicas without pending heals; the first one is the source
  */
 record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation> bricks) {
-  /** A difference that lasts this long is not caused by a client's write. */
-  private static final int REPAIR_ROUND = 6;
+  /** A difference that lasts this long is rarely caused by a client's write. */
+  private static final int REPAIR_ROUND = 4;
 
   private static final String PHASE = "comparing checksums";
   private static final int MAX_EXAMPLES = 3;
@@ -60,10 +60,13 @@ record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation
     return true;
   }
 
-  /** A power cut can remove a file from a new brick after Gluster has marked it as healed. */
+  /**
+   * Gluster does not track a write by a client that does not know the new brick yet, or a healed
+   * file that a power cut removes.
+   */
   private boolean repair() {
     BrickLocation source = bricks.getFirst();
-    BackgroundJob lookUp = new BackgroundJob.LookUpFiles(source.path(), volume.mount());
+    BackgroundJob lookUp = new BackgroundJob.LookUpFiles(volume.name(), source.path());
     BackgroundJob heal = new BackgroundJob.AwaitHeal(volume.name(), true);
     String phase = "healing files that differ";
     return steps.awaitJob(phase, source.node(), jobName("lookup"), lookUp).isPresent()

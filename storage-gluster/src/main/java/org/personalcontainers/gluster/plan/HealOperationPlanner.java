@@ -18,7 +18,6 @@ import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
@@ -73,10 +72,8 @@ final class HealOperationPlanner {
 
   /** Gluster's own full heal reads only one brick, so it misses the files that this brick lacks. */
   private void heal(OperationTask.HealFiles task) {
-    HostPath mount =
-        Objects.requireNonNull(steps.input().spec().storage().volumes().get(volume)).mount();
     for (BrickLocation brick : task.full() ? dataBricks : List.<BrickLocation>of()) {
-      BackgroundJob job = new BackgroundJob.LookUpFiles(brick.path(), mount);
+      BackgroundJob job = new BackgroundJob.LookUpFiles(volume, brick.path());
       if (steps
           .awaitJob("checking the files on " + brick.node(), brick.node(), "check", job)
           .isEmpty()) {

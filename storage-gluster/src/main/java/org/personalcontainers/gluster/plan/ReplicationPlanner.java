@@ -169,8 +169,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
           phase,
           task.source(),
           INDEX_JOB,
-          new BackgroundJob.LookUpFiles(
-              created.bricks().getFirst().path(), context.spec().mount()));
+          new BackgroundJob.LookUpFiles(task.name(), created.bricks().getFirst().path()));
     }
   }
 
