@@ -231,7 +231,8 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
     boolean done = stacks.isPresent();
     for (Map.Entry<StackName, StackStatus> stack : stacks.orElseGet(TreeMap::new).entrySet()) {
       for (Map.Entry<ServiceName, ServiceStatus> service : stack.getValue().services().entrySet()) {
-        if (service.getValue().pinnedTo().filter(this::isShared).isPresent()) {
+        if (service.getValue().pinnedTo().filter(this::isShared).isPresent()
+            && !wouldRunAgain(service.getValue())) {
           done = false;
           unpin(swarm.orElseThrow(), stack.getKey(), service.getKey(), service.getValue());
         }
@@ -241,6 +242,11 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
       steps.progress("releasing pinned services", 0, 0);
     }
     return done;
+  }
+
+  /** Any change makes swarm repeat a job, or a service whose tasks have completed. */
+  private static boolean wouldRunAgain(ServiceStatus service) {
+    return service.replicas().filter(replicas -> service.desired() >= replicas).isEmpty();
   }
 
   /** A change during an update would make swarm lose its rollback target. */
