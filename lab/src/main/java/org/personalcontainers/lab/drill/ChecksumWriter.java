@@ -26,7 +26,7 @@ import org.personalcontainers.lab.real.RealNode;
  */
 final class ChecksumWriter implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration INTERVAL = Duration.ofMillis(500);
+
   private static final int NEW_FILES_PER_BATCH = 3;
   private static final int RANDOM_BYTES = 2048;
 
@@ -52,6 +52,7 @@ final class ChecksumWriter implements AutoCloseable {
   private final Thread thread = Thread.ofVirtual().unstarted(this::writeLoop);
   private volatile RealNode node;
   private volatile boolean stopped;
+  private volatile Duration interval = Duration.ofMillis(500);
   private int nextFile;
 
   private ChecksumWriter(RealNode node, String mountPoint) {
@@ -75,6 +76,12 @@ final class ChecksumWriter implements AutoCloseable {
   /** Returns the directory of the files, relative to the root of the volume. */
   String directory() {
     return directory;
+  }
+
+  /** Writes about one file a second, for drills that copy all files several times. */
+  ChecksumWriter slowly() {
+    interval = Duration.ofSeconds(3);
+    return this;
   }
 
   /** Continues writing through another node's mount. */
@@ -154,7 +161,7 @@ final class ChecksumWriter implements AutoCloseable {
   private void writeLoop() {
     while (!stopped) {
       whilePaused(this::writeBatch);
-      Await.elapse(INTERVAL);
+      Await.elapse(interval);
     }
   }
 

@@ -33,7 +33,7 @@ final class MoveBrickDrill implements Drill {
   public void run(DrillContext context) {
     RealNode node = context.node("pi1");
     VolumeBricks bricks = new VolumeBricks(context, node);
-    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2"))) {
+    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2")).slowly()) {
       refusesSmallDisk(context, node);
 
       List<String> before = bricks.list();

@@ -29,7 +29,7 @@ final class ReplaceNodeDrill implements Drill {
   public void run(DrillContext context) {
     context.ensureFourthNode();
     RealNode node = context.node("pi1");
-    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2"))) {
+    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2")).slowly()) {
       context.lab().kill(List.of(DEAD));
       writer.awaitWrites();
       context.await(
