@@ -36,6 +36,7 @@ record LostQuorumDrill(boolean withNewNodes) implements Drill {
         clock:
           image: %s
           entrypoint: [sh, -c, "trap 'exit 0' TERM; while :; do date > /data/clock; sleep 2; done"]
+          user: root
           volumes: [/opt/docker/services:/data]
           deploy: {replicas: 3}
       """

@@ -64,6 +64,8 @@ final class NetworkHealthCheck implements HealthCheck {
             network.peers().stream()
                 .filter(peer -> input.cluster().spec().nodes().containsKey(peer.node()))
                 .forEach(peer -> links.add(new Link(node, peer))));
+    // The cluster blocks lost nodes on purpose.
+    links.removeIf(link -> input.cluster().ledger().lostNodes().stream().anyMatch(link::involves));
     checkPartitions(links, reports.keySet(), findings);
     checkPorts(blockedLinks(input, links, reports), findings);
     reports.forEach((node, network) -> checkUdpProbes(node, network, findings));

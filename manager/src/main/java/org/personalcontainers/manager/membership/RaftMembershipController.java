@@ -180,6 +180,8 @@ public final class RaftMembershipController implements AutoCloseable {
   private void runPass(PlanningInput input, MembershipContext context) throws InterruptedException {
     recordLateJoins(context);
     var desired = DesiredManagers.of(input, memberNodes());
+    // The firewall blocks a lost node until it is reset, so it could not vote.
+    desired.removeAll(input.ledger().lostNodes());
     new MembershipPass(services.store(), context, desired, input.statuses()).run();
     unreachable = context.unreachable();
     lastMembers = Set.copyOf(context.members());

@@ -85,6 +85,9 @@ public final class DesiredManagers {
   }
 
   static boolean isLost(PlanningInput input, NodeName node) {
+    if (input.ledger().lostNodes().contains(node)) {
+      return true;
+    }
     return input.observations().get(node)
             instanceof Observation.Unreachable(var reason, Duration steadyFor)
         && steadyFor.compareTo(UNREACHABLE_TIMEOUT) >= 0;

@@ -194,7 +194,14 @@ final class SwarmManagerPlanner {
                 .thenComparing(manager -> manager.state() != SwarmNode.State.DOWN));
   }
 
+  /**
+   * After a forced new swarm, a lost manager cannot be demoted, and is a worker once it is down.
+   */
   private boolean shouldDemote(SwarmNode manager) {
+    if (input.ledger().lostNodes().contains(manager.hostname())
+        && manager.state() != SwarmNode.State.DOWN) {
+      return false;
+    }
     return isRolledBack(manager)
         || isReplaceable(manager)
         || isSurplus(manager)
