@@ -22,7 +22,8 @@ final class AdoptDrill implements Drill {
   private static final String PROCESSES =
       """
       docker inspect --format '{{.Id}} {{.State.StartedAt}}' $(docker ps -q -f name=old_web)
-      pgrep -f -- '--volfile-id[ =]/?dockerdir' | xargs
+      pgrep -x glusterfsd
+      pgrep -f -- '--volfile-id=/?dockerdir /opt/docker'
       """;
 
   private static final String DEPLOY =
@@ -72,7 +73,7 @@ final class AdoptDrill implements Drill {
           "the new stack's file",
           () -> pi3.run("test", "-s", "/opt/docker/services/new/file").ok());
       approveAll(context, pi1);
-      context.nodes().forEach(node -> checkProtected(context, node));
+      context.nodes().forEach(node -> awaitClusterSettings(context, node));
       reboot(context, pi3);
       writer.awaitWrites();
       writer.stop();
@@ -156,13 +157,14 @@ final class AdoptDrill implements Drill {
         .isPresent();
   }
 
-  private static void checkProtected(DrillContext context, RealNode node) {
-    String state =
-        node.shell(
-            "findmnt -no OPTIONS /opt/docker; ss -Hltnp | grep glusterfsd; getent group docker");
-    context.check(
-        state.matches("(?s).*nosuid,nodev.*:24[01]\\d\\d .*") && !state.contains(":1999:"),
-        node + " has its old settings: " + state);
+  private static void awaitClusterSettings(DrillContext context, RealNode node) {
+    context.await(
+        TIMEOUT,
+        "the cluster's mount options, brick port and GID on " + node,
+        () ->
+            node.shell(
+                    "findmnt -no OPTIONS /opt/docker; ss -Hltnp | grep glusterfsd; getent group docker")
+                .matches("(?s).*nosuid,nodev.*:24[01]\\d\\d .*docker:x:(?!1999).*"));
   }
 
   private static void reboot(DrillContext context, RealNode node) {
@@ -180,7 +182,7 @@ final class AdoptDrill implements Drill {
                 .ok());
     context.await(TIMEOUT, "an empty plan", () -> isSettled(node));
     awaitHealthy(context, node);
-    checkProtected(context, node);
+    awaitClusterSettings(context, node);
     context.log(
         "rebooted %s: healthy after %.0f s".formatted(node, DrillContext.secondsSince(start)));
   }
