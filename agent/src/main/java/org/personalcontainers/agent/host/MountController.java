@@ -32,6 +32,9 @@ final class MountController {
    */
   private static final HostPath HEAL_MOUNT_ROOT = new HostPath("/run/personal-containers-heal");
 
+  /** After add-brick, a hook of Gluster mounts the volume here, and can fail to unmount it. */
+  private static final String HOOK_MOUNT_PREFIX = "/tmp/S13create-subdir-mounts";
+
   private final NodeFileSystem files;
   private final CommandRunner runner;
   private final SystemdClient systemd;
@@ -90,7 +93,10 @@ final class MountController {
 
   private SortedSet<HostPath> mountPoints(MountTable table) throws IOException {
     TreeSet<HostPath> mountPoints = new TreeSet<>(table.glusterMountPoints());
-    mountPoints.removeIf(mountPoint -> mountPoint.isBelow(HEAL_MOUNT_ROOT));
+    mountPoints.removeIf(
+        mountPoint ->
+            mountPoint.isBelow(HEAL_MOUNT_ROOT)
+                || mountPoint.value().startsWith(HOOK_MOUNT_PREFIX));
     mountPoints.addAll(managedMountPoints());
     return mountPoints;
   }

@@ -71,6 +71,14 @@ class AdoptedHostTest {
   }
 
   @Test
+  void ignoresMountThatGlusterHookLeftBehind() throws IOException {
+    files.write(
+        "/proc/1/mountinfo",
+        "41 22 0:36 / /tmp/S13create-subdir-mounts.sh.CzYZ6K rw - fuse.glusterfs localhost:/data rw\n");
+    assertEquals(Map.of(), new MountController(files, runner).observe());
+  }
+
+  @Test
   void createsNothingInsideBrick() throws IOException {
     BrickLocation inside =
         new BrickLocation(
