@@ -110,6 +110,10 @@ class ApiRolesTest {
       admin POST /v1/operations/{operation}/cancel
       admin POST /v1/operations/{operation}/retry
       admin DELETE /v1/volumes/{volume}
+      admin POST /v1/volumes/{volume}/replicate
+      admin POST /v1/volumes/{volume}/heal
+      admin GET /v1/volumes/{volume}/split-brain
+      admin POST /v1/volumes/{volume}/resolve
       admin DELETE /v1/nodes/{node}
       admin GET /v1/keys
       admin POST /v1/keys
