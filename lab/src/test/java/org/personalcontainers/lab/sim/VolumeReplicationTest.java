@@ -2,6 +2,7 @@ package org.personalcontainers.lab.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.lab.sim.CrashInjector.ReachedPoint;
 import org.personalcontainers.lab.sim.CrashInjector.Victim;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
@@ -114,6 +116,33 @@ final class VolumeReplicationTest {
               .map(PlanViolation::invariant)
               .toList());
     }
+  }
+
+  @Test
+  void waitsIfDriverIsRolledBackAfterConversion() {
+    assertReplicates(RunHistory.Tracing.OFF);
+    PlanningInput input =
+        steps.entrySet().stream()
+            .filter(entry -> entry.getKey() instanceof StorageStep.AddBricks)
+            .findFirst()
+            .orElseThrow()
+            .getValue();
+    ClusterSpec local =
+        input.spec().toBuilder()
+            .storage(
+                SpecUpdater.parseSpec("cluster: home\nnodes: {pi1: {address: 192.168.1.11}}\n")
+                    .storage())
+            .build();
+
+    Plan plan = new Planner().plan(new PlanningInput(local, input.observations(), input.ledger()));
+
+    assertTrue(
+        plan.waiting().toString().contains("the volume is already converted"), plan::toString);
+    assertTrue(
+        plan.steps().stream()
+            .noneMatch(
+                step -> step instanceof WriteLedger || step instanceof StorageStep.RemoveBricks),
+        plan::toString);
   }
 
   private Stream<NodeStep> mountSteps() {

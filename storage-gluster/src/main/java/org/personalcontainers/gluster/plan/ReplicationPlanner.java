@@ -100,7 +100,12 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
       switchMounts(created, remaining);
       return remaining.contains(task.source()) ? all : Set.copyOf(remaining);
     }
-    if (BrickChangePlanner.converge(context, steps) && unpinServices()) {
+    if (input().spec().storage().driver() != StorageSpec.Driver.GLUSTER) {
+      steps.waitFor(
+          new Reason.NeedsOperator(
+              "the volume is already converted, but cluster.yml sets the local driver",
+              "set storage: {driver: gluster} in cluster.yml, and remove replicas: 1 if it is set"));
+    } else if (BrickChangePlanner.converge(context, steps) && unpinServices()) {
       steps.succeed(result(created));
     }
     return Set.of();
