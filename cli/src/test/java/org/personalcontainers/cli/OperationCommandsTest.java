@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -222,5 +223,39 @@ final class OperationCommandsTest {
 
   private void setLastResponse(String node, Duration age) {
     cluster.connect(MemberId.parse(node + ".0123456789abcdef"), new FollowerProgress(0, age));
+  }
+
+  @Test
+  void retriesReplicationThatFailedAfterConversion() {
+    cluster.stopExecutingSteps();
+    finishOperation(
+        new OperationTask.ReplicateVolume(DOCKER, new NodeName("pi1"), new TreeMap<>()),
+        Operation.State.FAILED,
+        false);
+    expect("operation retry 1 --yes", ExitCode.SUCCESS, "Retrying");
+    assertTrue(ledger().operations().all().getFirst().retried());
+  }
+
+  @Test
+  void warnsAboutPartlyDeletedFilesOnlyAfterApprovedDeletion() {
+    removeVolumeFromSpec();
+    finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, false);
+    expect("cluster plan", ExitCode.SUCCESS, "its files are kept");
+    finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, true);
+    expect("cluster plan", ExitCode.SUCCESS, "may be partly deleted");
+    finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, false);
+    expect("cluster plan", ExitCode.SUCCESS, "may be partly deleted");
+  }
+
+  private void finishOperation(OperationTask task, Operation.State result, boolean approved) {
+    change(
+        state -> {
+          Ledger ledger = state.ledger();
+          Operations started = ledger.operations().withStarted(task, "alice", ledger.revision());
+          Operation operation =
+              started.all().getLast().finished(result, Optional.empty(), ledger.revision());
+          return state.with(
+              ledger.with(started.with(approved ? operation.withApproval() : operation)));
+        });
   }
 }

@@ -58,6 +58,18 @@ public record Operations(List<Operation> all) {
         .findFirst();
   }
 
+  /** Returns whether an approved deletion of the volume has stopped before it was complete. */
+  public boolean isPartlyDeleted(VolumeName volume) {
+    return all.reversed().stream()
+        .filter(
+            operation ->
+                operation.approved()
+                    && operation.task().equals(new OperationTask.DeleteVolume(volume)))
+        .findFirst()
+        .filter(operation -> operation.state() != Operation.State.SUCCEEDED)
+        .isPresent();
+  }
+
   public OperationId nextId() {
     return OperationId.of(all.isEmpty() ? 1 : all.getLast().id().number() + 1);
   }

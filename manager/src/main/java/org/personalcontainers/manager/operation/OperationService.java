@@ -101,7 +101,11 @@ public record OperationService(ApiContext context) {
                         latest.isRunning() ? "is running" : "has succeeded"),
                 "to list operations, run: pcctl operation ls");
           }
-          if (!latest.requestedBy().equals(Operation.SPEC)) {
+          boolean resumable =
+              latest.task() instanceof OperationTask.ReplicateVolume task
+                  && OperationTask.ReplicateVolume.unfinished(state.ledger(), task.name())
+                      .isPresent();
+          if (!latest.requestedBy().equals(Operation.SPEC) && !resumable) {
             throw ApiException.conflict(
                 "operation %s (%s) was started by a command"
                     .formatted(latest.id(), latest.task().description()),

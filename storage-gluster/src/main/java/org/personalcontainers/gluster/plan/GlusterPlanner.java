@@ -61,7 +61,9 @@ public final class GlusterPlanner implements ResourcePlanner {
         builder.addWaiting(
             "volume " + volume,
             new Reason.Advisory(
-                "the volume is not in cluster.yml, but its files are kept",
+                input.ledger().operations().isPartlyDeleted(volume)
+                    ? "the deletion of the volume did not finish, so its files may be partly deleted"
+                    : "the volume is not in cluster.yml, but its files are kept",
                 "delete them with: pcctl volume rm " + volume));
       }
     }

@@ -11,6 +11,7 @@ import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
@@ -53,6 +54,13 @@ final class VolumeRepairPlanner {
   }
 
   private Reason missing() {
+    VolumeName name = context.spec().name();
+    if (context.input().ledger().operations().isPartlyDeleted(name)) {
+      return new Reason.NeedsOperator(
+          "the deletion of the volume did not finish, so its files may be partly deleted",
+          "copy the files that you need from the brick directories; then remove the volume from cluster.yml and run: pcctl volume rm "
+              + name);
+    }
     return new Reason.NeedsOperator(
         "the volume was created with ID "
             + created.id()
