@@ -90,6 +90,17 @@ record RecoveryText(RecoveryDiagnosis diagnosis) {
                     .warnings()
                     .forEach(
                         warning -> warnings.add("volume \"" + volume.volume() + "\": " + warning)));
+    String workers =
+        diagnosis.nodes().stream()
+            .filter(node -> node.removed() && !node.manager())
+            .map(node -> node.name().value())
+            .collect(Collectors.joining(", "));
+    if (!workers.isEmpty()) {
+      warnings.add(
+          "these workers do not respond and are also removed: "
+              + workers
+              + "; to keep them, start them and run the command again");
+    }
     if (!lostNodes().isEmpty()) {
       warnings.add(
           "continue only if the nodes to remove are off and gone for good; if they are only disconnected, they keep running as a second cluster");

@@ -2,11 +2,16 @@ package org.personalcontainers.core.api;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.personalcontainers.core.health.StorageRecoveryAssessment;
 import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.plan.SurvivingBricks;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.VolumeName;
 
 /**
  * What a recovery on one manager would do, and what it would lose.
@@ -59,10 +64,47 @@ public record RecoveryDiagnosis(
    * The parts of a diagnosis that the operator has confirmed.
    *
    * @param lostNodes the nodes that are removed
+   * @param volumes the outcomes that the operator has seen
+   * @param allowUncheckedVolumes whether an outcome may be {@code UNKNOWN}
    */
-  public record Confirmation(Situation situation, long revision, List<NodeName> lostNodes) {
+  public record Confirmation(
+      Situation situation,
+      long revision,
+      List<NodeName> lostNodes,
+      SortedMap<VolumeName, SurvivingBricks.Outcome> volumes,
+      boolean allowUncheckedVolumes) {
     public Confirmation {
       lostNodes = List.copyOf(lostNodes);
+      volumes = SortedCopies.copy(volumes);
+    }
+
+    public Confirmation withUncheckedVolumesAllowed() {
+      return new Confirmation(situation, revision, lostNodes, volumes, true);
+    }
+
+    /** Returns a volume that must be checked before the recovery may start. */
+    public Optional<VolumeName> blockingVolume() {
+      return volumes.keySet().stream()
+          .filter(
+              name ->
+                  !allowUncheckedVolumes && volumes.get(name) == SurvivingBricks.Outcome.UNKNOWN)
+          .findFirst();
+    }
+
+    /**
+     * A brick that was checked for the operator need not respond again, because glusterd is slow
+     * after a failure.
+     */
+    public boolean covers(Confirmation current) {
+      return situation == current.situation
+          && revision == current.revision
+          && lostNodes.equals(current.lostNodes)
+          && volumes.keySet().equals(current.volumes.keySet())
+          && current.volumes.entrySet().stream()
+              .allMatch(
+                  volume ->
+                      volume.getValue() == SurvivingBricks.Outcome.UNKNOWN
+                          || volume.getValue() == volumes.get(volume.getKey()));
     }
   }
 
@@ -74,9 +116,13 @@ public record RecoveryDiagnosis(
   public record Rebuilt(long epoch, long revision, Optional<OperationId> operation) {}
 
   public Confirmation confirmation() {
+    SortedMap<VolumeName, SurvivingBricks.Outcome> outcomes = new TreeMap<>();
+    volumes.forEach(volume -> outcomes.put(volume.volume(), volume.outcome()));
     return new Confirmation(
         situation,
         revision,
-        nodes.stream().filter(NodeOutcome::removed).map(NodeOutcome::name).toList());
+        nodes.stream().filter(NodeOutcome::removed).map(NodeOutcome::name).toList(),
+        outcomes,
+        false);
   }
 }

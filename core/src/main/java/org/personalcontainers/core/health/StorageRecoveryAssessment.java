@@ -74,7 +74,15 @@ public record StorageRecoveryAssessment(
                         bricks.sources(),
                         action(bricks),
                         Stream.concat(
-                                warnings(name, bricks, stored, health).stream(),
+                                warnings(
+                                    name,
+                                    bricks,
+                                    created.bricks().stream()
+                                        .filter(brick -> !lost.contains(brick.node()))
+                                        .toList(),
+                                    stored,
+                                    health)
+                                    .stream(),
                                 firewallWarning(input))
                             .toList()));
               }
@@ -99,13 +107,15 @@ public record StorageRecoveryAssessment(
                   .map(brick -> brick.path() + " on " + brick.node())
                   .collect(Collectors.joining(" and "));
       case ARBITER_ONLY, NO_COPY -> UNCHANGED;
-      case UNKNOWN -> "the recovery waits until its remaining brick can be checked";
+      case UNKNOWN ->
+          "the recovery waits until its remaining brick can be checked, and then continues with that copy; to finish without the volume, remove it from cluster.yml";
     };
   }
 
   private static List<String> warnings(
       VolumeName name,
       SurvivingBricks bricks,
+      List<BrickLocation> remaining,
       List<Finding> stored,
       Map<NodeName, StorageHealth> health) {
     return switch (bricks.outcome()) {
@@ -118,8 +128,12 @@ public record StorageRecoveryAssessment(
           List.of("only the arbiter remains, which does not store the content of files");
       case NO_COPY -> List.of("no remaining node has a copy of the files");
       case UNKNOWN ->
-          List.of(
-              "the remaining brick cannot be checked yet, so it may be stale or an arbiter; glusterd is slow for a minute after a failure, so run the command again; if this persists, check glusterd and the disk");
+          Stream.concat(
+                  Stream.of(
+                      "the remaining brick cannot be checked, so it may be incomplete or an arbiter; check glusterd and the disk"),
+                  remaining.stream()
+                      .flatMap(brick -> staleness(name, brick, stored, health).stream()))
+              .toList();
     };
   }
 
@@ -147,8 +161,8 @@ public record StorageRecoveryAssessment(
     if (warnings.isEmpty()) {
       warnings.add(
           ("%s may be stale: it lacks any writes from a time when %s was off or disconnected"
-                  + " and that were not healed; no such problem was reported before the failure")
-              .formatted(copy, brick.node()));
+                  + " and that were not healed; a node cannot know what it missed, so check that %s was running until the failure")
+              .formatted(copy, brick.node(), brick.node()));
     }
     Stream.ofNullable(health.get(brick.node()))
         .flatMap(storage -> storage.bricks().stream())

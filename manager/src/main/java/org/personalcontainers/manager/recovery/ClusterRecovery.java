@@ -56,9 +56,15 @@ public final class ClusterRecovery {
           "the Raft store can be rebuilt only on its own node, because the stored users may be outdated",
           "run on %s: pcctl cluster recover".formatted(self));
     }
+    if (confirmed.blockingVolume().isPresent()) {
+      throw ApiException.conflict(
+          "the remaining brick of volume \"%s\" cannot be checked; nothing was changed"
+              .formatted(confirmed.blockingVolume().get()),
+          "check glusterd and the brick's disk, and run the command again; to recover without the check, add --allow-unchecked-volumes");
+    }
     try {
       Findings findings = examine(request);
-      if (!findings.diagnosis().confirmation().equals(confirmed)
+      if (!confirmed.covers(findings.diagnosis().confirmation())
           || confirmed.situation() == RecoveryDiagnosis.Situation.OUTDATED_STATE) {
         throw ApiException.conflict(
             "the confirmation does not match the current diagnosis; nothing was changed",

@@ -23,9 +23,11 @@ import org.personalcontainers.core.api.RecoveryDiagnosis;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.plan.SurvivingBricks;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
@@ -116,11 +118,7 @@ class StoreRebuilderTest {
           403,
           assertThrows(ApiException.class, () -> recovery.rebuild(REMOTE, diagnosis.confirmation()))
               .status());
-      var other =
-          new RecoveryDiagnosis.Confirmation(
-              diagnosis.situation(), 1, List.of(new NodeName("pi2")));
-      assertEquals(
-          409, assertThrows(ApiException.class, () -> recovery.rebuild(LOCAL, other)).status());
+      assertRejectsBadConfirmations(recovery, diagnosis);
 
       recovery.rebuild(LOCAL, diagnosis.confirmation());
 
@@ -160,5 +158,26 @@ class StoreRebuilderTest {
       eventually("the documents", () -> lifecycle.documents().containsKey(SECRET));
       assertEquals(VALUE, Objects.requireNonNull(lifecycle.documents().get(SECRET)).content());
     }
+  }
+
+  private static void assertRejectsBadConfirmations(
+      ClusterRecovery recovery, RecoveryDiagnosis diagnosis) {
+    var other =
+        new RecoveryDiagnosis.Confirmation(
+            diagnosis.situation(), 1, List.of(new NodeName("pi2")), new TreeMap<>(), false);
+    var unchecked =
+        new RecoveryDiagnosis.Confirmation(
+            diagnosis.situation(),
+            1,
+            List.of(),
+            new TreeMap<>(Map.of(new VolumeName("docker"), SurvivingBricks.Outcome.UNKNOWN)),
+            false);
+    assertTrue(
+        assertThrows(ApiException.class, () -> recovery.rebuild(LOCAL, unchecked))
+            .error()
+            .remedy()
+            .contains("--allow-unchecked-volumes"));
+    assertEquals(
+        409, assertThrows(ApiException.class, () -> recovery.rebuild(LOCAL, other)).status());
   }
 }
