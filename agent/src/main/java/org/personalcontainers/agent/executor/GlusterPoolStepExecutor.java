@@ -1,6 +1,7 @@
 package org.personalcontainers.agent.executor;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
@@ -62,19 +64,25 @@ final class GlusterPoolStepExecutor {
 
   /** Peers that the hosts file makes unreachable were removed from the cluster and have no vote. */
   private static boolean hasQuorum(GlusterPool pool, Map<NodeName, IpAddress> hosts) {
-    List<String> removed =
-        hosts.keySet().stream()
-            .filter(name -> IpAddress.UNROUTABLE.equals(hosts.get(name)))
-            .map(NodeName::value)
-            .toList();
     List<GlusterPeer> voters =
-        pool.peers().values().stream().filter(peer -> !removed.contains(peer.hostname())).toList();
+        pool.peers().values().stream().filter(peer -> !isRemoved(peer, hosts)).toList();
     long peers =
         voters.stream()
             .filter(peer -> peer.connection() == GlusterPeer.Connection.CONNECTED)
             .filter(peer -> peer.state() == GlusterPeer.State.IN_CLUSTER)
             .count();
     return (peers + 1) * 2 > voters.size() + 1;
+  }
+
+  /** If the pool knows a removed node by address, the hosts file no longer has that address. */
+  private static boolean isRemoved(GlusterPeer peer, Map<NodeName, IpAddress> hosts) {
+    if (peer.hostname().matches("[0-9.]+")) {
+      return hosts.containsValue(IpAddress.UNROUTABLE)
+          && hosts.values().stream().noneMatch(address -> address.value().equals(peer.hostname()));
+    }
+    return hosts.keySet().stream()
+        .filter(name -> name.value().equals(NodeName.withoutDomain(peer.hostname())))
+        .anyMatch(name -> IpAddress.UNROUTABLE.equals(hosts.get(name)));
   }
 
   private StepResult execute(StorageStep.PoolStep step, GlusterPool pool) {
@@ -181,10 +189,28 @@ final class GlusterPoolStepExecutor {
   }
 
   private Optional<Brick> brickAt(GlusterVolume volume, BrickLocation location, GlusterPool pool) {
+    return brickAt(volume, location, pool, Optional.empty());
+  }
+
+  private Optional<Brick> brickAt(
+      GlusterVolume volume,
+      BrickLocation location,
+      GlusterPool pool,
+      Optional<SortedMap<NodeName, PeerId>> formerPeers) {
+    Optional<PeerId> id = formerPeers.map(peers -> peers.get(location.node()));
     return volume.bricks().stream()
+        .filter(brick -> brick.path().equals(location.path()))
         .filter(
-            brick -> brick.path().equals(location.path()) && isOnNode(brick, location.node(), pool))
+            brick ->
+                id.map(brick.host()::equals)
+                    .orElseGet(() -> isOnNode(brick, location.node(), pool)))
         .findFirst();
+  }
+
+  /** Returns the name or address by which the pool knows the brick's node. */
+  private String hostOf(Brick brick, GlusterPool pool) {
+    GlusterPeer peer = pool.peers().get(brick.host());
+    return peer == null ? node.value() : peer.hostname();
   }
 
   private boolean isOnNode(Brick brick, NodeName name, GlusterPool pool) {
@@ -325,7 +351,8 @@ final class GlusterPoolStepExecutor {
 
   private StepResult replace(
       StorageStep.ReplaceBrick step, GlusterVolume volume, GlusterPool pool) {
-    boolean hasOld = brickAt(volume, step.oldBrick(), pool).isPresent();
+    Optional<Brick> old = brickAt(volume, step.oldBrick(), pool, step.formerPeers());
+    boolean hasOld = old.isPresent();
     boolean hasNew = brickAt(volume, step.newBrick(), pool).isPresent();
     if (hasNew && !hasOld) {
       return StepResults.done();
@@ -338,7 +365,13 @@ final class GlusterPoolStepExecutor {
               + step.oldBrick().path());
     }
     StepAction replaceBrick =
-        () -> StepResults.from(gluster.replace(step.volume(), step.oldBrick(), step.newBrick()));
+        () ->
+            StepResults.from(
+                gluster.replace(
+                    step.volume(),
+                    hostOf(old.orElseThrow(), pool),
+                    step.oldBrick(),
+                    step.newBrick()));
     StepAction replaceIfEmpty =
         () ->
             ifLocalBricksMatch(
@@ -371,22 +404,32 @@ final class GlusterPoolStepExecutor {
 
   private StepResult removeBricks(
       StorageStep.RemoveBricks step, GlusterVolume volume, GlusterPool pool) {
-    long present = countPresent(volume, step.bricks(), pool);
+    List<Brick> remaining = new ArrayList<>(volume.bricks());
+    Map<NodeName, String> hosts = new HashMap<>();
+    for (BrickLocation location : step.bricks()) {
+      brickAt(volume, location, pool, step.formerPeers())
+          .ifPresent(
+              brick -> {
+                remaining.remove(brick);
+                hosts.put(location.node(), hostOf(brick, pool));
+              });
+    }
+    int present = volume.bricks().size() - remaining.size();
     if (present == 0 && volume.bricks().size() == step.replicas()) {
       return StepResults.done();
     }
     if (present < step.bricks().size() || volume.bricks().size() - present != step.replicas()) {
       return bricksChanged(volume);
     }
-    List<Brick> remaining = new ArrayList<>(volume.bricks());
-    step.bricks().forEach(location -> brickAt(volume, location, pool).ifPresent(remaining::remove));
+
     if (step.loss() == StorageStep.RemoveBricks.Loss.NONE
         && volume.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
         && !volume.pendingHeals().equals(Fact.known(0))) {
       return StepResults.retry("files of volume " + step.volume() + " are pending heal");
     }
     return remaining.stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
-        ? StepResults.from(gluster.removeBricks(step.volume(), step.bricks(), step.replicas()))
+        ? StepResults.from(
+            gluster.removeBricks(step.volume(), step.bricks(), step.replicas(), hosts))
         : StepResults.stale("a remaining brick of volume " + step.volume() + " is not online");
   }
 
@@ -400,12 +443,7 @@ final class GlusterPoolStepExecutor {
 
   private StepResult detach(StorageStep.DetachPeer step, GlusterPool pool) {
     GlusterPeer peer = pool.peers().get(step.expected());
-    if (peer == null) {
-      return StepResults.done();
-    }
-    return isNamed(peer, step.peer())
-        ? StepResults.from(gluster.detach(step.peer()))
-        : StepResults.stale("Gluster peer " + step.expected() + " is named " + peer.hostname());
+    return peer == null ? StepResults.done() : StepResults.from(gluster.detach(peer.hostname()));
   }
 
   private StepResult heal(GlusterVolume volume) {

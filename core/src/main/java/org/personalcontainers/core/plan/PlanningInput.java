@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
@@ -24,6 +25,7 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
@@ -263,6 +265,23 @@ public final class PlanningInput {
    */
   public boolean isRemoved(NodeName node) {
     return ledger.isRemoved(node) && !spec.nodes().containsKey(node);
+  }
+
+  /**
+   * Returns the Gluster peer IDs of the bricks' nodes that have left the cluster, if any. An agent
+   * cannot find those by name, because the hosts file no longer has their addresses.
+   */
+  public Optional<SortedMap<NodeName, PeerId>> formerPeers(List<BrickLocation> bricks) {
+    SortedMap<NodeName, PeerId> peers = new TreeMap<>(ledger.peers());
+    peers
+        .keySet()
+        .retainAll(
+            bricks.stream()
+                .map(BrickLocation::node)
+                .filter(
+                    node -> !spec.nodes().containsKey(node) || ledger.lostNodes().contains(node))
+                .toList());
+    return peers.isEmpty() ? Optional.empty() : Optional.of(peers);
   }
 
   /**

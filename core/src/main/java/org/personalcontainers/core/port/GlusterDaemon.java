@@ -1,6 +1,7 @@
 package org.personalcontainers.core.port;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.NodeName;
@@ -87,7 +88,13 @@ public interface GlusterDaemon {
    */
   DaemonResult startLocalBrick(VolumeName volume);
 
-  DaemonResult replace(VolumeName volume, BrickLocation oldBrick, BrickLocation newBrick);
+  /**
+   * Replaces a brick with an empty one.
+   *
+   * @param oldHost the name or address by which the pool knows the old brick's node
+   */
+  DaemonResult replace(
+      VolumeName volume, String oldHost, BrickLocation oldBrick, BrickLocation newBrick);
 
   /**
    * Adds empty bricks as further replicas. Rejected if the volume has an arbiter.
@@ -101,14 +108,17 @@ public interface GlusterDaemon {
    * Rejected if an arbiter would remain.
    *
    * @param replicas the number of bricks afterwards
+   * @param hosts the names or addresses by which the pool knows the nodes; the default is the node
+   *     name
    */
-  DaemonResult removeBricks(VolumeName volume, List<BrickLocation> bricks, int replicas);
+  DaemonResult removeBricks(
+      VolumeName volume, List<BrickLocation> bricks, int replicas, Map<NodeName, String> hosts);
 
   /**
    * Removes a peer from the pool, also while it or other peers are down. Rejected if it shares a
    * volume with other nodes.
    */
-  DaemonResult detach(NodeName peer);
+  DaemonResult detach(String host);
 
   DaemonResult heal(VolumeName volume);
 }

@@ -345,15 +345,30 @@ public sealed interface StorageStep extends NodeStep {
     }
   }
 
-  /** Replaces a brick with a new, empty one. Data that only the old brick held is lost. */
+  /**
+   * Replaces a brick with a new, empty one. Data that only the old brick held is lost.
+   *
+   * @param formerPeers the ID of the old brick's node, if it has left the cluster
+   */
   record ReplaceBrick(
       NodeName node,
       VolumeName volume,
       VolumeId expected,
       BrickLocation oldBrick,
       BrickLocation newBrick,
-      ReplaceBrick.Loss loss)
+      ReplaceBrick.Loss loss,
+      Optional<SortedMap<NodeName, PeerId>> formerPeers)
       implements PoolStep {
+    public ReplaceBrick(
+        NodeName node,
+        VolumeName volume,
+        VolumeId expected,
+        BrickLocation oldBrick,
+        BrickLocation newBrick,
+        ReplaceBrick.Loss loss) {
+      this(node, volume, expected, oldBrick, newBrick, loss, Optional.empty());
+    }
+
     /** The data that is lost with the old brick. */
     public enum Loss {
       REPLICA,
@@ -441,6 +456,7 @@ public sealed interface StorageStep extends NodeStep {
    * Removes bricks from a volume and keeps their directories. An arbiter must be among them.
    *
    * @param replicas the number of bricks afterwards
+   * @param formerPeers the IDs of the bricks' nodes that have left the cluster
    */
   record RemoveBricks(
       NodeName node,
@@ -448,8 +464,19 @@ public sealed interface StorageStep extends NodeStep {
       VolumeId expected,
       List<BrickLocation> bricks,
       int replicas,
-      RemoveBricks.Loss loss)
+      RemoveBricks.Loss loss,
+      Optional<SortedMap<NodeName, PeerId>> formerPeers)
       implements PoolStep {
+    public RemoveBricks(
+        NodeName node,
+        VolumeName volume,
+        VolumeId expected,
+        List<BrickLocation> bricks,
+        int replicas,
+        RemoveBricks.Loss loss) {
+      this(node, volume, expected, bricks, replicas, loss, Optional.empty());
+    }
+
     public RemoveBricks {
       bricks = List.copyOf(bricks);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -208,7 +209,14 @@ abstract class GlusterContract extends PoolContract {
     List<NodePorts> nodes = volume();
     NodePorts first = nodes.getFirst();
     assertRejected(
-        () -> first.gluster().replace(DATA, brick(nodes.get(2), 2), brick(nodes.get(2), 1)));
+        () ->
+            first
+                .gluster()
+                .replace(
+                    DATA,
+                    nodes.get(2).name().value(),
+                    brick(nodes.get(2), 2),
+                    brick(nodes.get(2), 1)));
     replaceBrick(nodes.get(2), first);
   }
 
@@ -223,7 +231,7 @@ abstract class GlusterContract extends PoolContract {
     eventually(() -> volume(first).pendingHeals().equals(Fact.known(0)));
 
     List<BrickLocation> old = List.of(brick(first, 1), brick(nodes.get(2), 1));
-    assertDone(() -> first.gluster().removeBricks(DATA, old, 2));
+    assertDone(() -> first.gluster().removeBricks(DATA, old, 2, Map.of()));
     assertEquals(fourth.getFirst().path(), volume(first).bricks().getLast().path());
     assertEquals(
         new BrickContent.Claimed(volume(first).id()),
@@ -234,7 +242,7 @@ abstract class GlusterContract extends PoolContract {
     assertEquals(1, volume(first).arbiters());
     List<BrickLocation> another = createBricks(List.of(first), 4);
     assertRejected(() -> first.gluster().addBricks(DATA, another, 4, 0));
-    assertRejected(() -> first.gluster().removeBricks(DATA, fourth, 2));
+    assertRejected(() -> first.gluster().removeBricks(DATA, fourth, 2, Map.of()));
   }
 
   @Test
@@ -246,10 +254,10 @@ abstract class GlusterContract extends PoolContract {
     nodes().powerOff(third);
     eventually(() -> !isConnectedPeer(first, id) && !isConnectedPeer(nodes.get(1), id));
 
-    assertRejected(() -> first.gluster().detach(third.name()));
-    assertDone(() -> first.gluster().removeBricks(DATA, List.of(brick(third, 1)), 2));
-    assertDone(() -> first.gluster().detach(third.name()));
-    assertDone(() -> first.gluster().detach(third.name()));
+    assertRejected(() -> first.gluster().detach(third.name().value()));
+    assertDone(() -> first.gluster().removeBricks(DATA, List.of(brick(third, 1)), 2, Map.of()));
+    assertDone(() -> first.gluster().detach(third.name().value()));
+    assertDone(() -> first.gluster().detach(third.name().value()));
     eventually(() -> !awaitKnown(nodes.get(1).gluster()::pool).peers().containsKey(id));
   }
 
@@ -262,12 +270,18 @@ abstract class GlusterContract extends PoolContract {
     assertDone(() -> first.host().createBrick(DATA, brick(first, 2)));
     assertInstanceOf(
         DaemonResult.Indeterminate.class,
-        awaitResult(() -> first.gluster().replace(DATA, brick(first, 1), brick(first, 2))));
+        awaitResult(
+            () ->
+                first
+                    .gluster()
+                    .replace(DATA, first.name().value(), brick(first, 1), brick(first, 2))));
     awaitFullyConnected(nodes);
     eventually(() -> awaitKnown(first.gluster()::volumes).containsKey(DATA));
     assertEquals(brick(first, 1).path(), volume(first).bricks().getFirst().path());
     assertDone(() -> first.host().createBrick(DATA, brick(first, 3)));
-    assertDone(() -> first.gluster().replace(DATA, brick(first, 1), brick(first, 3)));
+    assertDone(
+        () ->
+            first.gluster().replace(DATA, first.name().value(), brick(first, 1), brick(first, 3)));
     assertEquals(brick(first, 3).path(), volume(nodes.get(1)).bricks().getFirst().path());
   }
 
@@ -275,7 +289,7 @@ abstract class GlusterContract extends PoolContract {
     BrickLocation oldBrick = brick(node, 1);
     BrickLocation newBrick = brick(node, 2);
     assertDone(() -> node.host().createBrick(DATA, newBrick));
-    assertDone(() -> first.gluster().replace(DATA, oldBrick, newBrick));
+    assertDone(() -> first.gluster().replace(DATA, oldBrick.node().value(), oldBrick, newBrick));
     assertEquals(newBrick.path(), volume(first).bricks().get(2).path());
     eventually(() -> brickIs(first, 2, Brick.State.ONLINE));
     assertDone(() -> first.gluster().heal(DATA));

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.check.PlanInvariant;
@@ -70,6 +71,12 @@ final class LostMajorityTest {
 
     assertEquals(new Simulation.Interventions(0, 1), assertConverges().interventions());
     assertEquals(Set.of(pi(2)), ledger.peers().keySet());
+    assertTrue(
+        steps.stream()
+            .anyMatch(
+                step ->
+                    step instanceof StorageStep.RemoveBricks remove
+                        && remove.formerPeers().orElseThrow().keySet().equals(LOST)));
     assertEquals(List.of(pi(2)), brickNodes());
   }
 
@@ -144,8 +151,17 @@ final class LostMajorityTest {
     StorageRecoveryAssessment healed = assess(List.of());
 
     assertEquals(List.of(pi(2)), healed.sources().stream().map(BrickLocation::node).toList());
-    assertTrue(
-        healed.warnings().getFirst().endsWith("no such problem was reported before the failure"));
+    assertTrue(healed.warnings().getFirst().contains("a node cannot know what it missed"));
+    PlanningInput input = recoveryInputs.getFirst();
+    StorageRecoveryAssessment unknown =
+        StorageRecoveryAssessment.of(
+                new PlanningInput(input.spec(), new TreeMap<>(), input.ledger()),
+                LOST,
+                List.of(degraded),
+                Map.of())
+            .getFirst();
+    assertEquals(SurvivingBricks.Outcome.UNKNOWN, unknown.outcome());
+    assertTrue(unknown.warnings().toString().contains("VOLUME_DEGRADED was open"));
     assertTrue(
         assess(List.of(degraded))
             .warnings()

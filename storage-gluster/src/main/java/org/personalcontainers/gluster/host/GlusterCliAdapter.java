@@ -2,6 +2,7 @@ package org.personalcontainers.gluster.host;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.BooleanSupplier;
@@ -188,8 +189,9 @@ public final class GlusterCliAdapter implements GlusterDaemon {
   }
 
   @Override
-  public DaemonResult replace(VolumeName volume, BrickLocation old, BrickLocation replacement) {
-    return runPoolWide(() -> volumes.replace(volume, old, replacement));
+  public DaemonResult replace(
+      VolumeName volume, String oldHost, BrickLocation old, BrickLocation replacement) {
+    return runPoolWide(() -> volumes.replace(volume, oldHost, old, replacement));
   }
 
   @Override
@@ -199,13 +201,14 @@ public final class GlusterCliAdapter implements GlusterDaemon {
   }
 
   @Override
-  public DaemonResult removeBricks(VolumeName volume, List<BrickLocation> bricks, int replicas) {
-    return runPoolWide(() -> volumes.removeBricks(volume, bricks, replicas));
+  public DaemonResult removeBricks(
+      VolumeName volume, List<BrickLocation> bricks, int replicas, Map<NodeName, String> hosts) {
+    return runPoolWide(() -> volumes.removeBricks(volume, bricks, replicas, hosts));
   }
 
   @Override
-  public DaemonResult detach(NodeName peer) {
-    return runPoolWide(() -> peers.detach(peer));
+  public DaemonResult detach(String host) {
+    return runPoolWide(() -> peers.detach(host));
   }
 
   /** Listing the pending files is as slow as counting them, so it runs outside the lock. */

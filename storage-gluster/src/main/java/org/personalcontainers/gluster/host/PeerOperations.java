@@ -45,8 +45,8 @@ final class PeerOperations {
   }
 
   /** Without force, Gluster refuses while any other peer is down. */
-  DaemonResult detach(NodeName peer) {
-    return switch (gluster.run(PROBE_TIMEOUT, "peer", "detach", peer.value(), "force")) {
+  DaemonResult detach(String host) {
+    return switch (gluster.run(PROBE_TIMEOUT, "peer", "detach", host, "force")) {
       case GlusterReply.Failure(_, String text) when text.contains("is not part of cluster") ->
           new DaemonResult.Done();
       case GlusterReply reply -> reply.toResult();

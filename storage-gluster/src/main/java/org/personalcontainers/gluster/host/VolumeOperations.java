@@ -3,6 +3,7 @@ package org.personalcontainers.gluster.host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -186,7 +187,8 @@ final class VolumeOperations {
     return result;
   }
 
-  DaemonResult replace(VolumeName volume, BrickLocation old, BrickLocation replacement) {
+  DaemonResult replace(
+      VolumeName volume, String oldHost, BrickLocation old, BrickLocation replacement) {
     return attach(
         volume,
         List.of(replacement),
@@ -194,7 +196,7 @@ final class VolumeOperations {
             "volume",
             "replace-brick",
             volume.value(),
-            brick(old),
+            oldHost + ":" + old.path(),
             brick(replacement),
             "commit",
             "force"));
@@ -202,23 +204,32 @@ final class VolumeOperations {
 
   DaemonResult addBricks(
       VolumeName volume, List<BrickLocation> bricks, int replicas, int arbiters) {
-    return attach(volume, bricks, resizeCommand("add-brick", volume, bricks, replicas, arbiters));
+    return attach(
+        volume, bricks, resizeCommand("add-brick", volume, bricks, Map.of(), replicas, arbiters));
   }
 
-  DaemonResult removeBricks(VolumeName volume, List<BrickLocation> bricks, int replicas) {
-    return changeBricks(volume, resizeCommand("remove-brick", volume, bricks, replicas, 0));
+  DaemonResult removeBricks(
+      VolumeName volume, List<BrickLocation> bricks, int replicas, Map<NodeName, String> hosts) {
+    return changeBricks(volume, resizeCommand("remove-brick", volume, bricks, hosts, replicas, 0));
   }
 
   /** Without force, Gluster rejects the system disk and a second brick on the same node. */
   private static List<String> resizeCommand(
-      String verb, VolumeName volume, List<BrickLocation> bricks, int replicas, int arbiters) {
+      String verb,
+      VolumeName volume,
+      List<BrickLocation> bricks,
+      Map<NodeName, String> hosts,
+      int replicas,
+      int arbiters) {
     List<String> command =
         new ArrayList<>(
             List.of("volume", verb, volume.value(), "replica", Integer.toString(replicas)));
     if (arbiters > 0) {
       command.addAll(List.of("arbiter", Integer.toString(arbiters)));
     }
-    bricks.forEach(location -> command.add(brick(location)));
+    for (BrickLocation brick : bricks) {
+      command.add(hosts.getOrDefault(brick.node(), brick.node().value()) + ":" + brick.path());
+    }
     command.add("force");
     return command;
   }

@@ -322,9 +322,8 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
               report.id(),
               removed,
               remaining.size(),
-              lossless
-                  ? StorageStep.RemoveBricks.Loss.NONE
-                  : StorageStep.RemoveBricks.Loss.REPLICA));
+              lossless ? StorageStep.RemoveBricks.Loss.NONE : StorageStep.RemoveBricks.Loss.REPLICA,
+              context().input().formerPeers(removed)));
     }
   }
 

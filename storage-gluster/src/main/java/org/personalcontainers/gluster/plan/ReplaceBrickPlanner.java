@@ -276,7 +276,13 @@ final class ReplaceBrickPlanner {
     Loss loss =
         context.isBlank(old) && old.node().equals(newBrick.node()) ? Loss.NONE : Loss.REPLICA;
     return new StorageStep.ReplaceBrick(
-        newBrick.node(), actual.name(), actual.id(), old, newBrick, loss);
+        newBrick.node(),
+        actual.name(),
+        actual.id(),
+        old,
+        newBrick,
+        loss,
+        context.input().formerPeers(List.of(old)));
   }
 
   private boolean isApproved(StorageStep step) {

@@ -137,7 +137,8 @@ record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
               actual.id(),
               others,
               sources.size(),
-              StorageStep.RemoveBricks.Loss.LOST_NODES));
+              StorageStep.RemoveBricks.Loss.LOST_NODES,
+              input.formerPeers(others)));
     }
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -58,7 +59,7 @@ class GlusterOperationsTest {
         () -> create(options()),
         () -> gluster.set(DATA, options("network.ping-timeout", "5")),
         () -> gluster.start(DATA),
-        () -> gluster.replace(DATA, location("pi3", 1), location("pi3", 2)),
+        () -> gluster.replace(DATA, "pi3", location("pi3", 1), location("pi3", 2)),
         () -> gluster.heal(DATA),
         () -> gluster.probe(new NodeName("pi2")));
   }
@@ -128,7 +129,7 @@ class GlusterOperationsTest {
     assertTrue(reason(gluster.probe(new NodeName("pi2"))).contains("hosts file"));
     assertTrue(reason(create(options())).contains("hosts file"));
     assertTrue(
-        reason(gluster.replace(DATA, location("pi3", 1), location("pi3", 2)))
+        reason(gluster.replace(DATA, "pi3", location("pi3", 1), location("pi3", 2)))
             .contains("hosts file"));
     assertEquals(List.of(), glusterCommands());
   }
@@ -192,7 +193,7 @@ class GlusterOperationsTest {
   void rejectsNonEmptyLocalBrick() {
     runner.respondWithSample("--mode=script", "done.xml").respond("find", "");
     assertTrue(reason(create(options())).contains("not an empty directory"));
-    DaemonResult replaced = gluster.replace(DATA, location("pi3", 1), location("pi1", 2));
+    DaemonResult replaced = gluster.replace(DATA, "pi3", location("pi3", 1), location("pi1", 2));
     assertTrue(reason(replaced).contains("brick.2"));
     assertEquals(List.of(), glusterCommands());
   }
@@ -288,5 +289,23 @@ class GlusterOperationsTest {
     runner.respond("hosts pi3", "255.255.255.255 pi3\n");
     assertEquals(new DaemonResult.Done(), setOptionAfterConnectError("Network is unreachable"));
     assertEquals(1, runner.executedMatching("volume set data auth.allow pi1,pi2").size());
+  }
+
+  @Test
+  void namesOldBricksAsThePoolKnowsThem() {
+    runner.respondWithSample("--mode=script", "done.xml");
+    gluster.replace(DATA, "10.0.0.3", location("pi3", 1), location("pi4", 2));
+    gluster.removeBricks(
+        DATA,
+        List.of(location("pi2", 1), location("pi3", 1)),
+        1,
+        Map.of(new NodeName("pi3"), "10.0.0.3"));
+    assertEquals(
+        List.of(
+            "gluster --mode=script --xml volume replace-brick data 10.0.0.3:%s/brick.1 pi4:%s/brick.2 commit force"
+                .formatted(ROOT, ROOT),
+            "gluster --mode=script --xml volume remove-brick data replica 1 pi2:%s/brick.1 10.0.0.3:%s/brick.1 force"
+                .formatted(ROOT, ROOT)),
+        glusterCommands());
   }
 }

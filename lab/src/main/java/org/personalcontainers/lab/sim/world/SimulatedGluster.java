@@ -1,6 +1,7 @@
 package org.personalcontainers.lab.sim.world;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -219,7 +220,8 @@ final class SimulatedGluster implements GlusterDaemon {
   }
 
   @Override
-  public DaemonResult replace(VolumeName volume, BrickLocation old, BrickLocation replacement) {
+  public DaemonResult replace(
+      VolumeName volume, String oldHost, BrickLocation old, BrickLocation replacement) {
     return onVolume(volume, definition -> commands.replace(volume, definition, old, replacement));
   }
 
@@ -231,14 +233,15 @@ final class SimulatedGluster implements GlusterDaemon {
   }
 
   @Override
-  public DaemonResult removeBricks(VolumeName volume, List<BrickLocation> bricks, int replicas) {
+  public DaemonResult removeBricks(
+      VolumeName volume, List<BrickLocation> bricks, int replicas, Map<NodeName, String> hosts) {
     return onVolume(
         volume, definition -> commands.removeBricks(volume, definition, bricks, replicas));
   }
 
   @Override
-  public DaemonResult detach(NodeName peer) {
-    return ifResponsive(() -> peerCommands.detach(peer));
+  public DaemonResult detach(String host) {
+    return ifResponsive(() -> peerCommands.detach(new NodeName(host)));
   }
 
   @Override
