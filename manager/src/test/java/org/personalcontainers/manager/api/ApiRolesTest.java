@@ -42,6 +42,7 @@ class ApiRolesTest {
       viewer GET /v1/operations/{operation}
       viewer GET /v1/networks
       viewer GET /v1/volumes
+      viewer GET /v1/volume-status
       viewer GET /v1/usage
       viewer GET /v1/usage/nodes/{node}
       viewer GET /v1/usage/services/{service}
@@ -126,6 +127,8 @@ class ApiRolesTest {
       admin POST /v1/enrollments/completion
       socket POST /v1/bootstrap/plan
       socket POST /v1/bootstrap
+      socket POST /v1/adoption/plan
+      socket POST /v1/adoption
       """;
 
   private static final List<String> LEVELS = List.of("none", "viewer", "deployer", "admin");
