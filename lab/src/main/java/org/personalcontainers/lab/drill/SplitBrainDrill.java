@@ -18,9 +18,9 @@ final class SplitBrainDrill implements Drill {
   /** One name has invalid UTF-8, a line break and an escape character. */
   private static final String CREATE =
       """
-      mkdir /opt/docker/conflicts && cd /opt/docker/conflicts && mkdir mode.d names names/tree lost
+      mkdir /opt/docker/conflicts && cd /opt/docker/conflicts && mkdir mode.d names lost
       odd=$(printf 'odd \\351\\n\\033"$x')
-      for file in app.yml mode "$odd" names/file "names/$odd" names/tree/file lost/pi1 lost/pi2 lost/pi3; do
+      for file in app.yml mode "$odd" names/file "names/$odd" lost/pi1 lost/pi2 lost/pi3; do
         echo original > "$file" && sync "$file"
       done
       """;
@@ -31,10 +31,13 @@ final class SplitBrainDrill implements Drill {
       cd conflicts
       for file in app.yml odd*; do hostname >> "$file"; diverge "$file" $DATA; done
       for file in mode mode.d; do chmod 0070$(hostname | tr -d pi) $file; diverge $file $METADATA; done
+      side=original
       if [ $(hostname) = pi3 ]; then
+        side=pi3
         for file in names/file names/odd*; do hostname >> "$file"; new_gfid "$file"; done
-        new_gfid names/tree; new_gfid names/tree/file
       fi
+      mkdir names/tree; echo $side > names/tree/file
+      register names/tree $side; register names/tree/file $side
       diverge names $ENTRY
       """;
 
@@ -108,7 +111,7 @@ final class SplitBrainDrill implements Drill {
         context,
         "pi3",
         saved + "tail -qn 1 */*/app.yml */*/names/tree/file; stat -c %a */*/mode*",
-        "pi3 original 703 703");
+        "pi3 pi3 703 703");
     context.log("the chosen versions are in the volume, and the others are saved");
   }
 

@@ -8,7 +8,8 @@ final class SplitBrainInjector {
   /**
    * Changes to the local brick of the volume "docker". {@code diverge FILE COUNTERS} marks the
    * other copies as outdated, and {@code new_gfid FILE} makes it a different file with the same
-   * name.
+   * name. {@code register FILE SEED} gives a GFID to a new file. A directory needs that, because
+   * the brick process would remember its old GFID.
    */
   private static final String FUNCTIONS =
       """
@@ -39,6 +40,13 @@ final class SplitBrainInjector {
         setfattr -n trusted.gfid -v 0x$(echo $new | tr -d -) "$1"
         mkdir -p $(dirname $(handle $new))
         mv $(handle $old) $(handle $new)
+      }
+      register() {
+        id=$(echo "$(gfid $(dirname $1)) $1 $2" | md5sum | cut -c1-32)
+        setfattr -n trusted.gfid -v 0x$id $1
+        link=$(handle $(gfid $1)) parent=$(handle $(gfid $(dirname $1)))
+        mkdir -p $(dirname $link)
+        if [ -d $1 ]; then ln -s ../../${parent#*/.glusterfs/}/${1##*/} $link; else ln $1 $link; fi
       }
       """;
 

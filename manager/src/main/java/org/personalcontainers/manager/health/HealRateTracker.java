@@ -12,7 +12,7 @@ import org.personalcontainers.core.spec.VolumeName;
 
 /** Estimates the speed of heals from recent numbers of pending files. Thread-safe. */
 final class HealRateTracker {
-  private static final Duration WINDOW = Duration.ofMinutes(5);
+  private static final Duration WINDOW = Duration.ofMinutes(1);
   private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
 
   /** For each volume, the samples since the number last rose above all others, oldest first. */
