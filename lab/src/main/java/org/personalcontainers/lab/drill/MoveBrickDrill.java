@@ -51,7 +51,8 @@ final class MoveBrickDrill implements Drill {
       }
       bricks.verify(writer);
 
-      change(context, node, "bricks: " + TARGET + ", replicas: 2, arbiter: pi3", 4);
+      String last = bricks.list().getLast().split(":", 2)[0];
+      change(context, node, "bricks: " + TARGET + ", replicas: 2, arbiter: " + last, 4);
       context.check(bricks.list().getLast().endsWith("(arbiter)"), "no arbiter: " + bricks.list());
       change(context, node, "bricks: " + TARGET + ", replicas: 3", 0);
       context.check(
@@ -59,7 +60,7 @@ final class MoveBrickDrill implements Drill {
           "the arbiter was not replaced: " + bricks.list());
       writer.awaitWrites();
       bricks.verify(writer);
-      context.log(writer.verify(context.node("pi3")));
+      context.log(writer.verify(context.node(last)));
     }
     context.awaitHealthy(System.nanoTime(), "bricks changed");
   }
@@ -104,7 +105,7 @@ final class MoveBrickDrill implements Drill {
     String yaml =
         node.output("pcctl", "cluster", "show", "--output", "yaml")
                 .replaceAll("(?m)^storage:.*\n(?: .*\n)*", "")
-            + "storage: {volumes: {docker: {"
+            + "\nstorage: {volumes: {docker: {"
             + settings
             + "}}}\n";
     return node.runWithin(
