@@ -269,7 +269,7 @@ record PackageDependencies(String root) {
           Map.entry("manager.encryption", Set.of("manager.store")),
           Map.entry("lab.bench", Set.of("lab.cluster", "lab.real")),
           Map.entry("lab.cluster", Set.of("lab.image", "lab.real")),
-          Map.entry("lab.drill", Set.of("lab.cluster", "lab.security", "lab.real")),
+          Map.entry("lab.drill", Set.of("lab.cluster", "lab.image", "lab.security", "lab.real")),
           Map.entry("lab.security", Set.of("lab.cluster", "lab.real")),
           Map.entry("lab.image", Set.of("lab.real")),
           Map.entry("lab.real", Set.of()),
