@@ -22,6 +22,7 @@ final class StorageTlsDrill implements Drill {
       services:
         app:
           image: IMAGE
+          user: "0"
           entrypoint: [sh, -c, "trap 'echo stop >> /data/log; exit' TERM; echo start >> /data/log; sleep 1000 & wait"]
           volumes: [/opt/docker/services/storage-tls:/data]
       """;
