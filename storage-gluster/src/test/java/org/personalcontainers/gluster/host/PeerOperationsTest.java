@@ -58,7 +58,7 @@ class PeerOperationsTest {
     assertEquals(
         List.of(
             "find /var/lib/glusterd -mindepth 1 -maxdepth 1 ! -name glusterd.info ! -name hooks !"
-                + " -name groups ! -name unreadable -exec rm -rf {} +"),
+                + " -name groups ! -name unreadable ! -name secure-access -exec rm -rf {} +"),
         runner.executedMatching("find"));
     assertEquals("systemctl restart glusterd", runner.executedMatching("systemctl").getLast());
   }
