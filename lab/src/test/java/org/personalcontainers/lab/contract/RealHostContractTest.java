@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.agent.host.LinuxHost;
@@ -28,7 +27,6 @@ import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 
 /** Runs the host contract against a real host. */
-@Tag("smoke")
 @RealNodes(4)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealHostContractTest extends HostContract {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.agent.docker.DockerEngine;
@@ -35,7 +34,6 @@ import org.personalcontainers.lab.real.RealNodes;
  * Runs the stack contract against the real Docker, and checks the errors of services that cannot
  * run.
  */
-@Tag("smoke")
 @RealNodes(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealStackContractTest extends StackContract {
