@@ -92,12 +92,15 @@ final class SplitBrainDrill implements Drill {
   }
 
   private static void checkVersions(DrillContext context) {
+    String read =
+        "cd " + DIRECTORY + " && tail -qn 1 app.yml odd* names/file names/odd* names/tree/file";
+    String chosen = "pi2\npi3\npi3\npi3\noriginal";
     for (String node : List.of("pi1", "pi2", "pi3")) {
-      expect(
-          context,
-          node,
-          "cd " + DIRECTORY + " && tail -qn 1 app.yml odd* names/file names/odd* names/tree/file",
-          "pi2 pi3 pi3 pi3 original");
+      // A heal does not invalidate the metadata that clients have cached.
+      context.await(
+          TIMEOUT,
+          node + " to read the chosen versions",
+          () -> context.node(node).run("sh", "-c", read).text().equals(chosen));
       expect(context, node, "cd " + BRICK + "/conflicts && stat -c %a mode mode.d", "702 702");
     }
     String saved = "cd " + BRICK + ".split-brain && ";
