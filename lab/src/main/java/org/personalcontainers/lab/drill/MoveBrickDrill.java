@@ -71,9 +71,9 @@ final class MoveBrickDrill implements Drill {
     CommandResult result = apply(node, "bricks: /srv/small", "--dry-run");
     node.shell("umount /srv/small");
     context.check(
-        !result.ok() && result.text().contains("not enough space"),
-        "a disk that is too small was not refused: " + result.text());
-    context.log(result.text().strip());
+        !result.ok() && result.err().contains("not enough space"),
+        "a disk that is too small was not refused: " + result.text() + result.err());
+    context.log(result.err().strip());
   }
 
   /** The exit code 4 means that the change needs an approval. */
@@ -81,7 +81,9 @@ final class MoveBrickDrill implements Drill {
     long startNanos = System.nanoTime();
     CommandResult result = apply(node, settings, "--yes");
     context.log(result.text().strip());
-    context.check(result.exitCode() == exitCode, "unexpected exit code " + result.exitCode());
+    context.check(
+        result.exitCode() == exitCode,
+        "unexpected exit code " + result.exitCode() + ": " + result.err());
     if (exitCode != 0) {
       OperationList operations =
           JsonCodec.of(OperationList.class)
