@@ -92,8 +92,12 @@ final class SplitBrainDrill implements Drill {
   }
 
   private static void checkVersions(DrillContext context) {
+    // Listing a directory would keep a client's entry for a replaced file from expiring.
     String read =
-        "cd " + DIRECTORY + " && tail -qn 1 app.yml odd* names/file names/odd* names/tree/file";
+        """
+        cd /opt/docker/conflicts; odd=$(printf 'odd \\351\\n\\033"$x')
+        tail -qn 1 app.yml "$odd" names/file "names/$odd" names/tree/file
+        """;
     String chosen = "pi2\npi3\npi3\npi3\noriginal";
     for (String node : List.of("pi1", "pi2", "pi3")) {
       // A heal does not invalidate the metadata that clients have cached.
