@@ -60,9 +60,14 @@ final class ReplaceNodeDrill implements Drill {
     context.log(
         "%s replaced with %s after %.1f s"
             .formatted(old, next, DrillContext.secondsSince(startNanos)));
-    String state = node.shell("gluster pool list; gluster volume info; pcctl cluster show");
-    context.check(
-        !state.contains(old) && state.contains(": " + next + ":/"), "unexpected state: " + state);
+    // The volume's access lists are updated in the pass after the removal.
+    context.await(
+        Duration.ofSeconds(30),
+        "Gluster and cluster.yml to list " + next + " instead of " + old,
+        () -> {
+          String state = node.shell("gluster pool list; gluster volume info; pcctl cluster show");
+          return !state.contains(old) && state.contains(": " + next + ":/");
+        });
     writer.awaitWrites();
     new VolumeBricks(context, node).verify(writer);
     context.log(writer.verify(context.node(next)));
