@@ -160,8 +160,8 @@ public record StorageRecoveryAssessment(
                             finding.message())));
     if (warnings.isEmpty()) {
       warnings.add(
-          ("%s may be stale: it lacks any writes from a time when %s was off or disconnected"
-                  + " and that were not healed; a node cannot know what it missed, so check that %s was running until the failure")
+          ("%s may be stale: if %s was off or disconnected earlier, it can lack the writes"
+                  + " of that time; this cannot be detected, so check that %s was running until the failure")
               .formatted(copy, brick.node(), brick.node()));
     }
     Stream.ofNullable(health.get(brick.node()))

@@ -151,7 +151,7 @@ final class LostMajorityTest {
     StorageRecoveryAssessment healed = assess(List.of());
 
     assertEquals(List.of(pi(2)), healed.sources().stream().map(BrickLocation::node).toList());
-    assertTrue(healed.warnings().getFirst().contains("a node cannot know what it missed"));
+    assertTrue(healed.warnings().getFirst().contains("this cannot be detected"));
     PlanningInput input = recoveryInputs.getFirst();
     StorageRecoveryAssessment unknown =
         StorageRecoveryAssessment.of(
