@@ -90,14 +90,15 @@ class ExecApiTest {
   @Test
   void onlyTheOwnerCanSendInput() throws InterruptedException {
     Client anna = users.add("anna", UserRole.DEPLOYER);
-    ApiCall<?, ?> eof =
+    // The input must not end the command: the request that ends a session can also return 404.
+    ApiCall<?, ?> input =
         ApiEndpoints.SEND_EXEC_INPUT
-            .call(new ExecInput.Eof())
+            .call(new ExecInput.KeepAlive())
             .with(ApiParameters.EXEC_SESSION, start(anna).id());
 
-    assertEquals(404, users.status(users.add("bob", UserRole.ADMIN), eof));
-    assertEquals(404, users.status(Client.of(users.token(anna)), eof));
-    assertEquals(200, users.status(anna, eof));
+    assertEquals(404, users.status(users.add("bob", UserRole.ADMIN), input));
+    assertEquals(404, users.status(Client.of(users.token(anna)), input));
+    assertEquals(200, users.status(anna, input));
   }
 
   @Test
