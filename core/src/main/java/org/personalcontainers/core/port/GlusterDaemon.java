@@ -68,7 +68,7 @@ public interface GlusterDaemon {
    */
   DaemonResult createFromDirectory(VolumeName volume, BrickLocation directory);
 
-  /** Stops a started volume and its bricks. */
+  /** Stops a volume and its bricks. Rejected if the volume is not started. */
   DaemonResult stop(VolumeName volume);
 
   /** Deletes a volume that is not started. The bricks keep their volume-id xattr. */

@@ -69,6 +69,21 @@ abstract class DockerContract extends SwarmContract {
   }
 
   @Test
+  void lastManagerForcesNewClusterAndKeepsSwarmId() {
+    List<NodePorts> nodes = swarm(SwarmRole.MANAGER, SwarmRole.WORKER);
+    NodePorts first = nodes.getFirst();
+    NodePorts worker = nodes.get(2);
+    SwarmId id = cluster(nodes.get(1)).id();
+    assertRejected(() -> worker.docker().forceNewCluster(worker.address()));
+
+    nodes().powerOff(nodes.get(1));
+    eventually(() -> first.docker().cluster() instanceof Fact.Unknown);
+    assertDone(() -> first.docker().forceNewCluster(first.address()));
+
+    assertEquals(id, cluster(first).id());
+  }
+
+  @Test
   void rejectsUpdateWithOutdatedVersion() {
     NodePorts node = nodes().fresh(1).getFirst();
     initSwarm(node);

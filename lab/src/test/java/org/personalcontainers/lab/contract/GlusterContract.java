@@ -146,6 +146,25 @@ abstract class GlusterContract extends PoolContract {
   }
 
   @Test
+  void killsClientsThenStopsAndDeletesVolume() {
+    List<NodePorts> nodes = volume();
+    NodePorts first = nodes.getFirst();
+    eventually(() -> mountHealth(first) == MountStatus.Health.RESPONSIVE);
+
+    assertDone(first.gluster()::killClients);
+    eventually(() -> mountHealth(first) == MountStatus.Health.DEAD);
+
+    assertDone(() -> first.gluster().stop(DATA));
+    assertRejected(() -> first.gluster().stop(DATA));
+    eventually(() -> volume(nodes.get(2)).state() == GlusterVolume.State.STOPPED);
+    assertDone(() -> first.gluster().delete(DATA));
+  }
+
+  private MountStatus.Health mountHealth(NodePorts node) {
+    return require(awaitKnown(node.host()::mounts), MOUNT_POINT).health();
+  }
+
+  @Test
   void rejectsOperationsOnMissingVolume() {
     NodePorts node = nodes().fresh(1).getFirst();
     assertRejected(() -> node.gluster().set(DATA, options("5")));
