@@ -42,8 +42,8 @@ final class ReplaceNodeDrill implements Drill {
       writer.moveTo(context.node("pi3"));
       CommandResult removal = node.run("pcctl", "node", "rm", "pi4", "--dry-run");
       context.check(
-          !removal.ok() && removal.text().contains("pcctl node replace pi4 --with"),
-          "`node rm` of a brick node did not suggest `node replace`: " + removal.text());
+          !removal.ok() && removal.err().contains("pcctl node replace pi4 --with"),
+          "`node rm` of a brick node did not suggest `node replace`: " + removal.err());
       replace(context, writer, "pi4", "pi3");
     }
     reinstall(context, new NodeName("pi4"));
@@ -55,7 +55,7 @@ final class ReplaceNodeDrill implements Drill {
     long startNanos = System.nanoTime();
     CommandResult result =
         node.runWithin(TIMEOUT, "pcctl", "node", "replace", old, "--with", next, "--yes");
-    context.log(result.text().strip());
+    context.log((result.out() + result.err()).strip());
     context.check(result.ok(), "`node replace` failed with exit code " + result.exitCode());
     context.log(
         "%s replaced with %s after %.1f s"
