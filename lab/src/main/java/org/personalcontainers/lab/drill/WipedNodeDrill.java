@@ -38,9 +38,9 @@ final class WipedNodeDrill implements Drill {
     context.check(!node.run("findmnt", "/opt/docker").ok(), "the wiped node mounted the volume");
     CommandResult admitResult = pi1.run("pcctl", "node", "admit", NODE.value(), "--yes");
     context.check(
-        !admitResult.ok() && admitResult.text().contains("pcctl node replace " + NODE),
+        !admitResult.ok() && admitResult.err().contains("pcctl node replace " + NODE),
         "`node admit` admitted the wiped node or did not suggest `node replace`: "
-            + admitResult.text());
+            + admitResult.err());
     context.log("the wiped node " + NODE + " was rejected and listed as pending");
     context.check(
         replacement.replace().stream().anyMatch(text -> text.contains("replace brick")),
