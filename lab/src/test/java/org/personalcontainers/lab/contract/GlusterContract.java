@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
@@ -149,19 +150,17 @@ abstract class GlusterContract extends PoolContract {
   void killsClientsThenStopsAndDeletesVolume() {
     List<NodePorts> nodes = volume();
     NodePorts first = nodes.getFirst();
-    eventually(() -> mountHealth(first) == MountStatus.Health.RESPONSIVE);
+    Supplier<DaemonResult> write =
+        () -> first.host().createStandardDirectories(MOUNT_POINT, VolumeSpec.Layout.STANDARD);
+    assertDone(write);
 
     assertDone(first.gluster()::killClients);
-    eventually(() -> mountHealth(first) == MountStatus.Health.DEAD);
+    eventually(() -> !(write.get() instanceof DaemonResult.Done));
 
     assertDone(() -> first.gluster().stop(DATA));
     assertRejected(() -> first.gluster().stop(DATA));
     eventually(() -> volume(nodes.get(2)).state() == GlusterVolume.State.STOPPED);
     assertDone(() -> first.gluster().delete(DATA));
-  }
-
-  private MountStatus.Health mountHealth(NodePorts node) {
-    return require(awaitKnown(node.host()::mounts), MOUNT_POINT).health();
   }
 
   @Test
