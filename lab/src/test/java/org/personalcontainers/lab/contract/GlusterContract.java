@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
@@ -43,6 +42,8 @@ abstract class GlusterContract extends PoolContract {
 
   /** Deletes the volume's client volfiles, as a power cut can. */
   abstract void deleteClientVolfiles(NodePorts node);
+
+  abstract boolean isMountResponsive(NodePorts node);
 
   private static BrickLocation brick(NodePorts node, int number) {
     return new BrickLocation(node.name(), ROOT, number, new BrickId(node.name() + "-" + number));
@@ -150,12 +151,10 @@ abstract class GlusterContract extends PoolContract {
   void killsClientsThenStopsAndDeletesVolume() {
     List<NodePorts> nodes = volume();
     NodePorts first = nodes.getFirst();
-    Supplier<DaemonResult> write =
-        () -> first.host().createStandardDirectories(MOUNT_POINT, VolumeSpec.Layout.STANDARD);
-    assertDone(write);
+    eventually(() -> isMountResponsive(first));
 
     assertDone(first.gluster()::killClients);
-    eventually(() -> !(write.get() instanceof DaemonResult.Done));
+    eventually(() -> !isMountResponsive(first));
 
     assertDone(() -> first.gluster().stop(DATA));
     assertRejected(() -> first.gluster().stop(DATA));

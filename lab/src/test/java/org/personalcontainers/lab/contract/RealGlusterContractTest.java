@@ -65,6 +65,11 @@ class RealGlusterContractTest extends GlusterContract {
   }
 
   @Override
+  boolean isMountResponsive(NodePorts node) {
+    return lab.node(node.name()).run("ls", MOUNT_POINT.toString()).ok();
+  }
+
+  @Override
   void killBrick(NodePorts node) {
     nodes.killBrick(node);
   }

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.contract;
 
+import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.PeerId;
 
 /** Runs the Gluster contract against the simulator. */
@@ -14,6 +15,12 @@ class SimulatedGlusterTest extends GlusterContract {
   @Override
   void emptyBrick(NodePorts node) {
     nodes.emptyBrick(node);
+  }
+
+  @Override
+  boolean isMountResponsive(NodePorts node) {
+    return require(awaitKnown(node.host()::mounts), MOUNT_POINT).health()
+        == MountStatus.Health.RESPONSIVE;
   }
 
   @Override
