@@ -104,6 +104,13 @@ public final class ApiEndpoints {
           .role(VIEWER)
           .parameters(HASH, WAIT)
           .returns(ClusterStatus.class);
+  public static final ApiEndpoint<NoBody, ClusterUpdate> WATCH =
+      declare(
+              "GET",
+              "/v1/watch",
+              "Stream the status and the stacks as they change; sends a message at least every 3 seconds, also without a leader")
+          .role(VIEWER)
+          .streams(ClusterUpdate.class);
   public static final ApiEndpoint<NoBody, HealthReport> GET_HEALTH =
       declare("GET", "/v1/health", "Get the health of the cluster and its findings")
           .role(VIEWER)
@@ -245,6 +252,11 @@ public final class ApiEndpoints {
           .role(VIEWER)
           .routing(Routing.LOCAL)
           .returns(ClusterUsage.class);
+  public static final ApiEndpoint<NoBody, RecentUsage> GET_RECENT_USAGE =
+      declare("GET", "/v1/usage/recent", "Get the resource usage of all nodes in the last hour")
+          .role(VIEWER)
+          .routing(Routing.LOCAL)
+          .returns(RecentUsage.class);
   public static final ApiEndpoint<NoBody, ClusterUsage.History> GET_NODE_USAGE =
       declare(
               "GET",
@@ -364,6 +376,11 @@ public final class ApiEndpoints {
           .role(VIEWER)
           .parameters(NODE)
           .returns(NodeDetails.class);
+  public static final ApiEndpoint<NoBody, NodeTasks> LIST_NODE_TASKS =
+      declare("GET", "/v1/nodes/{node}/tasks", "List the current tasks of all stacks on a node")
+          .role(VIEWER)
+          .parameters(NODE)
+          .returns(NodeTasks.class);
   public static final ApiEndpoint<NoBody, NoBody> ADMIT_NODE =
       declare(
               "POST",
