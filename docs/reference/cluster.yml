@@ -259,6 +259,11 @@ ingress:
     # Type: dns or http. Default: dns.
     challenge: dns
 
+  # Serves the web UI and the API at cluster.DOMAIN, on the public or the internal entry point.
+  # Requires domain. See docs/guides/web-ui.md.
+  # Type: off, public or internal. Default: off; they are only on port 7670 of the managers.
+  ui: internal
+
 # Notifications about the findings of `pcctl cluster status`. See docs/guides/alerts.md.
 # Deployers can read this file, so write secret:NAME for credentials, and for URLs that are
 # credentials. To create the secret, run: pcctl secret set NAME

@@ -26,6 +26,7 @@ ingress:
   nodes: all                        # default: every node accepts requests
   acme: letsencrypt                 # default: free and trusted by all browsers
   challenge: http                   # default: requires only port 80
+  ui: off                           # default: the web UI is only on port 7670
 alerts:
   grace: 3m                         # default: long enough for a reboot
   severity: warning                 # default: a failed node is a warning

@@ -47,4 +47,5 @@ ingress:
       key: acme                               # line 26
       algorithm: hmac-sha256                  # default: supported by all name servers
   wildcards: [home.example.org]               # line 27
+  ui: off                                     # default: the web UI is only on port 7670
 stacks: {}                                    # default: none

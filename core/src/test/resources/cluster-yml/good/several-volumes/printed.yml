@@ -59,4 +59,5 @@ ingress:
   nodes: all                    # default: every node accepts requests
   acme: letsencrypt             # default: free and trusted by all browsers
   challenge: http               # default: requires only port 80
+  ui: off                       # default: the web UI is only on port 7670
 stacks: {}                      # default: none

@@ -43,6 +43,7 @@ ingress:
   nodes: all                    # line 15
   acme: letsencrypt             # line 15
   challenge: http               # line 15
+  ui: off                       # default: the web UI is only on port 7670
 stacks:
   core:
     set:

@@ -11,6 +11,7 @@ import java.util.SortedSet;
  * @param ca the CA certificate of the ACME server, if the system does not trust it
  * @param dns empty if no DNS zones or wildcards are configured
  * @param internal empty if there is no entry point for private services
+ * @param ui the entry point that serves the web UI and the API
  */
 public record IngressSpec(
     Optional<DomainName> domain,
@@ -20,7 +21,8 @@ public record IngressSpec(
     Challenge challenge,
     Optional<CaCertificate> ca,
     Optional<DnsSpec> dns,
-    Optional<InternalIngress> internal) {
+    Optional<InternalIngress> internal,
+    @StoredDefault("\"off\"") Ui ui) {
 
   /** The settings of a cluster.yml without an ingress section. */
   public static final IngressSpec DEFAULT =
@@ -32,7 +34,11 @@ public record IngressSpec(
           Challenge.HTTP,
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          Ui.OFF);
+
+  /** The prefix that {@link #domain} gets in the host name of the web UI. */
+  public static final String UI_PREFIX = "cluster.";
 
   /**
    * The node label that is "false" on nodes that are not ingress nodes, and absent on the others.
@@ -69,6 +75,24 @@ public record IngressSpec(
   /** Returns the port of internal URLs. */
   public int internalPort() {
     return internal.map(InternalIngress::port).orElse(InternalIngress.CONTAINER_PORT);
+  }
+
+  /** Returns the host name of the web UI, or empty if the ingress does not serve it. */
+  public Optional<DomainName> uiHost() {
+    return domain.filter(_ -> ui != Ui.OFF).map(base -> new DomainName(UI_PREFIX + base.value()));
+  }
+
+  /** Returns the URL of the web UI without a path, or empty if the ingress does not serve it. */
+  public Optional<String> uiUrl() {
+    String port = ui == Ui.INTERNAL ? ":" + internalPort() : "";
+    return uiHost().map(host -> "https://" + host.value() + port);
+  }
+
+  /** The entry point that serves the web UI and the API. */
+  public enum Ui {
+    OFF,
+    PUBLIC,
+    INTERNAL
   }
 
   /** The nodes that accept external requests. */
@@ -111,6 +135,7 @@ public record IngressSpec(
     private Optional<CaCertificate> ca;
     private Optional<DnsSpec> dns;
     private Optional<InternalIngress> internal;
+    private Ui ui;
 
     private Builder(IngressSpec from) {
       domain = from.domain;
@@ -121,6 +146,7 @@ public record IngressSpec(
       ca = from.ca;
       dns = from.dns;
       internal = from.internal;
+      ui = from.ui;
     }
 
     public Builder domain(Optional<DomainName> value) {
@@ -163,8 +189,13 @@ public record IngressSpec(
       return this;
     }
 
+    public Builder ui(Ui value) {
+      ui = value;
+      return this;
+    }
+
     public IngressSpec build() {
-      return new IngressSpec(domain, email, nodes, acme, challenge, ca, dns, internal);
+      return new IngressSpec(domain, email, nodes, acme, challenge, ca, dns, internal, ui);
     }
   }
 }

@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IngressSpec.Acme;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
 import org.personalcontainers.core.spec.IngressSpec.NodeSelection;
+import org.personalcontainers.core.spec.IngressSpec.Ui;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SpellingSuggester;
@@ -69,6 +70,9 @@ final class IngressParser {
   private static final SpecSection.Nested INTERNAL =
       KEYS.optionalSection(
           "internal", InternalIngressParser.KEYS, IngressSpec::internal, "{address: 192.168.1.11}");
+  private static final SpecKey<Ui> UI =
+      KEYS.key("ui", ScalarTypes.oneOf(Ui.values()), IngressSpec::ui)
+          .orDefault(IngressSpec.DEFAULT.ui(), "the web UI is only on port 7670");
 
   private final ParseContext context;
   private final PartialNodeSpecs nodes;
@@ -81,7 +85,8 @@ final class IngressParser {
   /** An invalid value is recorded as a problem and leaves the default in place. */
   IngressSpec parse(MappingReader fields) {
     IngressSpec.Builder spec = IngressSpec.DEFAULT.toBuilder();
-    spec.domain(fields.read(DOMAIN));
+    Optional<DomainName> domain = fields.read(DOMAIN);
+    spec.domain(domain);
     spec.email(fields.read(EMAIL));
     ingressNodes(fields).ifPresent(spec::nodes);
     fields.read(ACME).ifPresent(spec::acme);
@@ -90,7 +95,28 @@ final class IngressParser {
     spec.ca(fields.read(CA));
     spec.dns(new IngressZonesParser(context, fields).parse(challenge));
     spec.internal(fields.readIfPresent(INTERNAL).flatMap(InternalIngressParser::parse));
+    fields.read(UI).filter(ui -> ui != Ui.OFF && canServe(ui, domain, fields)).ifPresent(spec::ui);
     return spec.build();
+  }
+
+  private boolean canServe(Ui ui, Optional<DomainName> domain, MappingReader fields) {
+    KeyPath path = fields.path(UI);
+    if (!fields.has(DOMAIN)) {
+      context.add(
+          path,
+          "the web UI is served at cluster.DOMAIN, but ingress.domain is not set",
+          "add it like this: domain: example.org");
+    } else if (domain.filter(base -> !isDomain(IngressSpec.UI_PREFIX + base)).isPresent()) {
+      context.add(path, "the name cluster.DOMAIN is too long", "use a shorter ingress.domain");
+    } else if (ui == Ui.INTERNAL && !fields.has(INTERNAL.name())) {
+      context.add(
+          path,
+          "there is no internal entry point, because ingress.internal is not set",
+          "add it like this: internal: " + INTERNAL.example());
+    } else {
+      return true;
+    }
+    return false;
   }
 
   private Optional<NodeSelection> ingressNodes(MappingReader fields) {

@@ -1,0 +1,5 @@
+cluster: home
+nodes:
+  pi1: {address: 192.168.1.11}
+ingress:
+  ui: public
