@@ -513,6 +513,40 @@ public final class ApiEndpoints {
           .parameters(STACK, DRY_RUN)
           .body(DeployStackRequest.class)
           .returns(DeployStackResult.class);
+  public static final ApiEndpoint<DeployComposeRequest, DeployStackResult> DEPLOY_COMPOSE =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/compose",
+              "Create a stack from compose text, or change its text and keep its values and files; 409 unless baseRevision is the stack's revision")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(DeployComposeRequest.class)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<CreateAppRequest, DeployStackResult> CREATE_APP =
+      declare("POST", "/v1/apps/{stack}", "Deploy an image as a new app; 409 if the stack exists")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(CreateAppRequest.class)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, Catalogue> LIST_CATALOGUE =
+      declare("GET", "/v1/catalogue", "List the built-in stacks")
+          .role(VIEWER)
+          .returns(Catalogue.class);
+  public static final ApiEndpoint<NoBody, Catalogue.Form> GET_CATALOGUE_FORM =
+      declare("GET", "/v1/catalogue/{stack}", "Get the README and the settings of a built-in stack")
+          .role(DEPLOYER)
+          .parameters(STACK)
+          .returns(Catalogue.Form.class);
+  public static final ApiEndpoint<Catalogue.DeployRequest, DeployStackResult>
+      DEPLOY_FROM_CATALOGUE =
+          declare(
+                  "POST",
+                  "/v1/catalogue/{stack}",
+                  "Deploy a built-in stack; omitted settings keep their values")
+              .role(DEPLOYER)
+              .parameters(STACK, DRY_RUN)
+              .body(Catalogue.DeployRequest.class)
+              .returns(DeployStackResult.class);
   public static final ApiEndpoint<NoBody, DeployStackResult> ROLLBACK_STACK =
       declare("POST", "/v1/stacks/{stack}/rollback", "Redeploy the previous revision of a stack")
           .role(DEPLOYER)

@@ -71,6 +71,11 @@ class ApiRolesTest {
       deployer GET /v1/stacks/{stack}/source
       deployer GET /v1/stacks/{stack}/logs
       deployer POST /v1/stacks/{stack}
+      deployer POST /v1/stacks/{stack}/compose
+      deployer POST /v1/apps/{stack}
+      viewer GET /v1/catalogue
+      deployer GET /v1/catalogue/{stack}
+      deployer POST /v1/catalogue/{stack}
       deployer POST /v1/stacks/{stack}/rollback
       deployer POST /v1/stacks/{stack}/scale
       deployer POST /v1/stacks/{stack}/restart
