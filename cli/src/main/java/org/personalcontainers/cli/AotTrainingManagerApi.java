@@ -91,7 +91,9 @@ final class AotTrainingManagerApi implements AutoCloseable {
   private static byte[] respond(String path) throws IOException {
     if (path.equals("/v1/whoami")) {
       return JsonCodec.of(CallerIdentity.class)
-          .write(new CallerIdentity("root", UserRole.ADMIN, "local", CallerIdentity.Method.LOCAL));
+          .write(
+              new CallerIdentity(
+                  "root", UserRole.ADMIN, "local", CallerIdentity.Method.LOCAL, false, false));
     }
     if (path.endsWith("/exec")) {
       ByteArrayOutputStream stream = new ByteArrayOutputStream();

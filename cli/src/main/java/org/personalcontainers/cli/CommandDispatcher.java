@@ -22,6 +22,7 @@ import org.personalcontainers.cli.registry.RegistryCommands;
 import org.personalcontainers.cli.secret.SecretCommands;
 import org.personalcontainers.cli.stack.StackCommands;
 import org.personalcontainers.cli.user.TokenCommands;
+import org.personalcontainers.cli.user.UiCommand;
 import org.personalcontainers.cli.user.UserCommands;
 import org.personalcontainers.cli.volume.VolumeCommands;
 
@@ -51,6 +52,7 @@ final class CommandDispatcher {
         new ContextCommands(),
         new EventsCommand(),
         new TopCommand(),
+        new UiCommand(),
         new CompletionCommand(),
         new VersionCommand());
   }

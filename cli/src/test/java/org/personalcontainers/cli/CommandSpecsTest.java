@@ -55,6 +55,7 @@ final class CommandSpecsTest {
           "status",
           "doctor",
           "top",
+          "ui",
           "version");
 
   private static final Pattern COMMAND_LINE =

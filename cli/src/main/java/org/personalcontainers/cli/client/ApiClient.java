@@ -100,6 +100,14 @@ public final class ApiClient implements AutoCloseable {
     return isRemote() ? URI.create(name()).getHost() : "127.0.0.1";
   }
 
+  /** Returns the URL of the server, or empty on a Unix socket. */
+  public Optional<String> url() {
+    if (!isRemote()) {
+      return Optional.empty();
+    }
+    return Optional.of("https://" + host() + ":" + ClusterContext.address(name()).getPort());
+  }
+
   private boolean isRemote() {
     return name().startsWith("https:");
   }

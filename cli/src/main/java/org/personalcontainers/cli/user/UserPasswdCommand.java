@@ -41,7 +41,7 @@ final class UserPasswdCommand implements CliCommand {
             this,
             "pcctl user passwd [NAME] [OPTIONS]",
             List.of(
-                "A password is needed only to log in to the API without a certificate or token. It"
+                "A password is needed only to log in to the web UI or the API without a link, certificate or token. It"
                     + " must have at least 12 characters. Setting it ends the user's sessions.",
                 "Only an admin can set the password of another user."),
             List.of("pcctl user passwd", "pcctl user passwd anna --password-stdin < password.txt"))

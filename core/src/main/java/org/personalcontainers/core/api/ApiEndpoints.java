@@ -713,7 +713,7 @@ public final class ApiEndpoints {
       declare(
               "POST",
               "/v1/users/{user}",
-              "Add a user and create its first enrollment code; 403 for a token")
+              "Add a user and create its first enrollment code; 403 for an API token")
           .role(ADMIN)
           .parameters(USER, DRY_RUN)
           .body(UserList.AddRequest.class)
@@ -722,7 +722,7 @@ public final class ApiEndpoints {
       declare(
               "POST",
               "/v1/users/{user}/enrollment",
-              "Create a one-time enrollment code, valid for one hour; 403 for a token")
+              "Create a one-time enrollment code, valid for one hour; 403 for an API token")
           .role(ADMIN)
           .parameters(USER, DRY_RUN)
           .body(Enrollment.Request.class)
@@ -737,7 +737,7 @@ public final class ApiEndpoints {
       declare(
               "PUT",
               "/v1/users/{user}/password",
-              "Set a password and end the user's sessions; only an admin can set that of another"
+              "Set a password and end the user's other sessions; only an admin can set that of another"
                   + " user")
           .role(VIEWER)
           .parameters(USER, DRY_RUN)
@@ -797,8 +797,27 @@ public final class ApiEndpoints {
           .unauthenticated()
           .body(TokenList.LoginRequest.class)
           .returns(TokenList.Created.class);
+  public static final ApiEndpoint<BrowserLogin, CallerIdentity> BROWSER_LOGIN =
+      declare(
+              "POST",
+              "/v1/browser-session",
+              "Exchange a password or the code of a login link for a session cookie; 403 without the header X-Requested-With")
+          .unauthenticated()
+          .body(BrowserLogin.class)
+          .returns(CallerIdentity.class);
+  public static final ApiEndpoint<BrowserLogin.LinkRequest, BrowserLogin.Link> CREATE_LOGIN_LINK =
+      declare(
+              "POST",
+              "/v1/login-links",
+              "Create a one-time login link, valid for 10 minutes; 403 for an API token, and for a session's own user")
+          .role(VIEWER)
+          .body(BrowserLogin.LinkRequest.class)
+          .returns(BrowserLogin.Link.class);
   public static final ApiEndpoint<NoBody, NoBody> LOGOUT =
-      declare("DELETE", "/v1/session", "Remove the token of this request")
+      declare(
+              "DELETE",
+              "/v1/session",
+              "Remove the token of this request and clear the session cookie")
           .role(VIEWER)
           .returns(NoBody.class);
   public static final ApiEndpoint<NoBody, CallerIdentity> WHOAMI =

@@ -4,8 +4,16 @@ package org.personalcontainers.core.api;
  * The client of a request, as the manager has authenticated it.
  *
  * @param origin the client's IP address, or "local" for the Unix socket
+ * @param hasPassword whether the client is a user who has a password
+ * @param currentPasswordRequired whether the client must give its current password to set a new one
  */
-public record CallerIdentity(String name, UserRole role, String origin, Method method) {
+public record CallerIdentity(
+    String name,
+    UserRole role,
+    String origin,
+    Method method,
+    boolean hasPassword,
+    boolean currentPasswordRequired) {
   /** How a client has authenticated. */
   public enum Method {
     /** The client has sent no credentials. */
@@ -14,8 +22,10 @@ public record CallerIdentity(String name, UserRole role, String origin, Method m
     LOCAL,
     /** A user certificate. */
     CERTIFICATE,
-    /** A bearer token. */
+    /** An API token. */
     TOKEN,
+    /** The token or cookie of a login with a password or a link. */
+    SESSION,
     /** A manager certificate. */
     MANAGER
   }

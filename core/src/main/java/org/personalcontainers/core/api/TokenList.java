@@ -14,7 +14,7 @@ public record TokenList(List<Token> tokens) {
   public enum Kind {
     /** With {@code pcctl token create}. */
     API,
-    /** By logging in with a password. */
+    /** By logging in with a password or a link. */
     SESSION
   }
 

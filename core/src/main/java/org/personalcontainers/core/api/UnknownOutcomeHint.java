@@ -32,6 +32,7 @@ public record UnknownOutcomeHint(String path) {
                   + " access"
               : checkWith("user ls");
       case "tokens", "session" -> checkWith("token ls");
+      case "browser-session", "login-links" -> "log in again; for a new login link, run: pcctl ui";
       case "enrollments" ->
           "the enrollment code may have been used; to get a new one, ask an admin to run: pcctl"
               + " user enroll NAME";

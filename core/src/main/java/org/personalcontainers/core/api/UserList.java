@@ -30,7 +30,8 @@ public record UserList(List<User> users) {
   /**
    * A user's new password.
    *
-   * @param currentPassword required if the client authenticates with a token
+   * @param currentPassword required with an API token, and for a user's own password in a session
+   *     that was started with a password
    */
   public record PasswordChange(String password, Optional<String> currentPassword) {
     @Override

@@ -91,6 +91,7 @@ final class OpenApiGenerator {
     String resource = endpoint.path().split("/", -1)[2];
     return switch (resource) {
       case "bootstrap", "status", "trace", "recovery", "openapi.json" -> "cluster";
+      case "browser-session", "login-links" -> "session";
       case "exec" -> "stacks";
       case "plan", "history", "rollback" -> "spec";
       default -> resource;

@@ -76,6 +76,10 @@ public final class LabUpCommand implements Callable<Integer> {
     System.out.printf(
         "%nLab \"%s\" is ready after %.0f s.%n", lab.name(), (System.nanoTime() - start) / 1e9);
     printNextSteps(lab);
+    if (!bare) {
+      System.out.println();
+      lab.node("pi1").runInteractive(List.of("pcctl", "ui"));
+    }
     return 0;
   }
 
@@ -97,6 +101,7 @@ public final class LabUpCommand implements Callable<Integer> {
       suggest("up" + labFlag, "bootstrap a cluster on them");
     } else {
       suggest("exec pi1" + labFlag + " -- pcctl cluster status", "show the cluster");
+      suggest("exec pi1" + labFlag + " -- pcctl ui", "print a new login link");
       if (!demo) {
         suggest("up --demo" + labFlag, "deploy Traefik and a sample app");
       }

@@ -36,7 +36,7 @@ public record ApiRoute(ApiEndpoint<?, ?> endpoint, Handler<ServerResponse> handl
     return encoding(endpoint, request -> handler.handle(request, decode(codec, request)));
   }
 
-  /** Binds a handler that decodes a request body and returns a stream. */
+  /** Binds a handler that decodes a request body and returns a stream or sets headers. */
   public static <Q> ApiRoute streaming(
       ApiEndpoint<Q, ?> endpoint, BodyHandler<Q, ServerResponse> handler) {
     JsonCodec<Q> codec = JsonCodec.of(endpoint.requestType());

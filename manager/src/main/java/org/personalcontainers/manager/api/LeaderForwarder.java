@@ -258,7 +258,9 @@ public final class LeaderForwarder implements RequestHandler {
       client.peer(CONNECT_TIMEOUT);
       ClientResponse response =
           client.call(request.method(), target.toString(), headers, request.body(), TIMEOUT);
-      return new ServerResponse(response.status(), response.contentType(), response.body());
+      return new ServerResponse(response.status(), response.contentType(), response.body())
+          .withCookie(
+              response.headers().getOrDefault("set-cookie", List.of()).stream().findFirst());
     }
   }
 

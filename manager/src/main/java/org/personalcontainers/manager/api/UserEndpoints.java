@@ -9,6 +9,8 @@ import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.BrowserLogin;
+import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.Enrollment;
@@ -27,6 +29,8 @@ import org.personalcontainers.manager.cluster.ManagerPeers;
 import org.personalcontainers.manager.cluster.UnknownOutcomeException;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.user.LoginLinkService;
+import org.personalcontainers.manager.user.SessionCookie;
 import org.personalcontainers.manager.user.TokenService;
 import org.personalcontainers.manager.user.UserService;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -59,8 +63,10 @@ record UserEndpoints(
         ApiRoute.of(ApiEndpoints.CREATE_TOKEN, this::createToken),
         ApiRoute.of(ApiEndpoints.REMOVE_TOKEN, this::removeToken),
         ApiRoute.of(ApiEndpoints.LOGIN, this::login),
+        ApiRoute.streaming(ApiEndpoints.BROWSER_LOGIN, this::browserLogin),
+        ApiRoute.of(ApiEndpoints.CREATE_LOGIN_LINK, this::createLoginLink),
         ApiRoute.of(ApiEndpoints.LOGOUT, this::logout),
-        ApiRoute.of(ApiEndpoints.WHOAMI, request -> request.caller().identity()));
+        ApiRoute.of(ApiEndpoints.WHOAMI, request -> userService.identity(request.caller())));
   }
 
   private static boolean isDryRun(ApiRequest request) {
@@ -236,6 +242,40 @@ record UserEndpoints(
     TokenService.Issued issued = tokens(request).login(body, request.caller().origin());
     recordOwnEvent(request, EventType.USER_LOGGED_IN, body.name(), "logged in");
     return new TokenList.Created(issued.token(), issued.secret(), caPem);
+  }
+
+  private ServerResponse browserLogin(ApiRequest request, BrowserLogin body)
+      throws InterruptedException {
+    String origin = request.caller().origin();
+    TokenService.Issued issued;
+    if (body.code().isPresent() && body.name().isEmpty() && body.password().isEmpty()) {
+      issued = new LoginLinkService(tokens(request)).login(body.code().get());
+    } else if (body.code().isEmpty() && body.name().isPresent() && body.password().isPresent()) {
+      issued =
+          tokens(request)
+              .login(new TokenList.LoginRequest(body.name().get(), body.password().get()), origin);
+    } else {
+      throw ApiException.badRequest(
+          "invalid login request", "send either a name and a password, or a code");
+    }
+    String action =
+        "logged in to the web UI with a " + (body.code().isPresent() ? "link" : "password");
+    recordOwnEvent(request, EventType.USER_LOGGED_IN, issued.token().user(), action);
+    CallerIdentity identity = userService.identity(issued.session(origin));
+    return ServerResponse.json(JsonCodec.of(CallerIdentity.class).write(identity))
+        .withCookie(Optional.of(SessionCookie.of(issued.secret())));
+  }
+
+  private BrowserLogin.Link createLoginLink(ApiRequest request, BrowserLogin.LinkRequest body) {
+    String caPem = CertificatePemCodec.encode(requireCa().certificate());
+    var link = new LoginLinkService(tokens(request)).create(request.caller(), body.user());
+    recordEvent(
+        request,
+        EventType.LOGIN_LINK_CREATED,
+        link.user(),
+        "created a login link for " + link.user());
+    return new BrowserLogin.Link(
+        link.user(), link.role(), link.code(), link.expiresAt(), caPem, Optional.empty());
   }
 
   private NoBody logout(ApiRequest request) {

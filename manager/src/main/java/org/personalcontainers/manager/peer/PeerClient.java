@@ -44,7 +44,8 @@ record PeerClient(PeerGroup group, NodeName peer) {
     try {
       PeerEnvelope response = call(forwarded, request.body(), FORWARD_TIMEOUT);
       ForwardedResponse header = ForwardedResponse.CODEC.read(response.header());
-      return new ServerResponse(header.status(), header.contentType(), response.body());
+      return new ServerResponse(header.status(), header.contentType(), response.body())
+          .withCookie(header.cookie());
     } catch (PeerRequestRejectedException e) {
       throw new ManagerPeers.NotForwardedException(String.valueOf(e.getMessage()), e);
     } catch (DecodeException | IllegalArgumentException e) {

@@ -54,8 +54,9 @@ public sealed interface PeerRequest {
    * The header of the response to a forwarded request. The body follows it.
    *
    * @param contentType the content type; empty if there is no body
+   * @param cookie the value of the Set-Cookie header
    */
-  record ForwardedResponse(int status, String contentType) {
+  record ForwardedResponse(int status, String contentType, Optional<String> cookie) {
     static final JsonCodec<ForwardedResponse> CODEC = JsonCodec.of(ForwardedResponse.class);
   }
 }

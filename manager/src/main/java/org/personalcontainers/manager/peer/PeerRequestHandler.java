@@ -97,7 +97,8 @@ record PeerRequestHandler(
   }
 
   private static byte[] encode(ServerResponse response) {
-    ForwardedResponse header = new ForwardedResponse(response.status(), response.type());
+    ForwardedResponse header =
+        new ForwardedResponse(response.status(), response.type(), response.cookie());
     return new PeerEnvelope(ForwardedResponse.CODEC.write(header), response.body()).encode();
   }
 }

@@ -19,6 +19,7 @@ import org.personalcontainers.manager.api.ApiWiring;
 import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
 import org.personalcontainers.manager.api.ManagerApi;
+import org.personalcontainers.manager.api.WebUiHandler;
 import org.personalcontainers.manager.certificates.AcmeSubprocess;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
@@ -213,13 +214,13 @@ public final class Manager implements AutoCloseable {
     return BoundedHttpServer.tls(
         paths.apiAddress(),
         self::tls,
-        ServerLimits.forDaemon(),
+        ServerLimits.forDaemon().withBrowsers(),
         api.authenticator()::isMember,
         RevocationFilter.withRateLimit(
             new RateLimitFilter(System::nanoTime, Thread::sleep),
             api.authenticator()::isTrusted,
             self::revokedKeys,
-            routes));
+            new WebUiHandler("/ui", routes)));
   }
 
   private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {

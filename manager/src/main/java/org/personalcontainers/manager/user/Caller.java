@@ -1,10 +1,10 @@
 package org.personalcontainers.manager.user;
 
 import java.util.Optional;
-import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 
@@ -32,8 +32,9 @@ public record Caller(String name, UserRole role, String origin, Method method, S
     return new Caller("manager on " + node, UserRole.ADMIN, origin, Method.MANAGER, "");
   }
 
-  public CallerIdentity identity() {
-    return new CallerIdentity(name, role, origin, method);
+  static Caller of(UserRecord user, UserRecord.Token token, String origin) {
+    Method method = token.kind() == TokenList.Kind.SESSION ? Method.SESSION : Method.TOKEN;
+    return new Caller(user.name().value(), user.roleOf(token), origin, method, token.id());
   }
 
   /** Returns the caller as events record it. */
@@ -43,9 +44,14 @@ public record Caller(String name, UserRole role, String origin, Method method, S
 
   /** Returns the caller's user, or empty for local users, managers and anonymous callers. */
   Optional<UserName> user() {
-    return method == Method.CERTIFICATE || method == Method.TOKEN
+    return method == Method.CERTIFICATE || hasToken()
         ? Optional.of(new UserName(name))
         : Optional.empty();
+  }
+
+  /** Returns whether the credential is the id of an API token or a session. */
+  boolean hasToken() {
+    return method == Method.TOKEN || method == Method.SESSION;
   }
 
   /** Throws 401 if the caller is anonymous, and 403 if its role is too low. */

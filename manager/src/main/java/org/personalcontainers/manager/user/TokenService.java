@@ -17,14 +17,14 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.manager.user.UserRecord.Token;
 
-/** Creates, lists and removes bearer tokens, including the session tokens of password logins. */
+/** Creates, lists and removes bearer tokens, including the session tokens of logins. */
 public record TokenService(UserRepository users, PasswordHasher passwords) {
   /** Lets people and secret scanners recognize a token. */
   private static final String PREFIX = "pcctl_";
 
   private static final Duration DEFAULT_LIFETIME = Duration.ofDays(90);
   private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
-  private static final Duration SESSION_LIFETIME = Duration.ofHours(12);
+  static final Duration SESSION_LIFETIME = Duration.ofHours(12);
   private static final int MAX_TOKENS = 32;
   private static final int MAX_SESSIONS = 8;
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -34,6 +34,11 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
     @Override
     public String toString() {
       return token.toString();
+    }
+
+    /** Returns the caller that this session token authenticates. */
+    public Caller session(String origin) {
+      return new Caller(token.user().value(), token.role(), origin, Method.SESSION, token.id());
     }
   }
 
@@ -47,7 +52,7 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
     return ContentHash.of(secret.getBytes(StandardCharsets.UTF_8)).value();
   }
 
-  private static String randomHex(int length) {
+  static String randomHex(int length) {
     byte[] bytes = new byte[length];
     RANDOM.nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);
@@ -70,7 +75,7 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
     return new TokenList.Token(
         token.id(),
         user.name(),
-        user.limit(token.role()),
+        user.roleOf(token),
         token.kind(),
         token.createdAt(),
         token.expiresAt());
@@ -88,7 +93,14 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
           Instant expiry = expiry(request.ttlSeconds().map(Duration::ofSeconds), parent);
           return user.withToken(
               new Token(
-                  randomHex(6), hash, Kind.API, role, users.now(), expiry, parent.map(Token::id)));
+                  randomHex(6),
+                  hash,
+                  Kind.API,
+                  role,
+                  users.now(),
+                  expiry,
+                  parent.map(Token::id),
+                  false));
         });
   }
 
@@ -162,13 +174,13 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
   }
 
   /** Generates a secret. The function appends the token with the given hash. */
-  private Issued issue(UserName name, BiFunction<UserRecord, String, UserRecord> append) {
+  Issued issue(UserName name, BiFunction<UserRecord, String, UserRecord> append) {
     String secret = PREFIX + randomHex(32);
     UserRecord user = users.update(name, before -> append.apply(before, hash(secret)));
     return new Issued(summary(user, user.tokens().getLast()), secret);
   }
 
-  /** Exchanges a password for a session token. At the limit, the oldest session ends. */
+  /** Exchanges a password for a session token. */
   public Issued login(TokenList.LoginRequest request, String origin) throws InterruptedException {
     Optional<PasswordHasher.Hash> stored = users.find(request.name()).flatMap(UserRecord::password);
     if (!passwords.verify(request.name(), origin, request.password(), stored)) {
@@ -180,21 +192,27 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
           if (!user.password().equals(stored)) {
             throw wrongPassword();
           }
-          List<Token> sessions = ofKind(user, Kind.SESSION);
-          Instant now = users.now();
-          Instant expiry = now.plus(SESSION_LIFETIME);
-          return user.withoutTokens(
-                  token -> sessions.size() >= MAX_SESSIONS && token.equals(sessions.getFirst()))
-              .withToken(
-                  new Token(
-                      randomHex(6),
-                      hash,
-                      Kind.SESSION,
-                      user.role(),
-                      now,
-                      expiry,
-                      Optional.empty()));
+          return withSession(user, hash, false);
         });
+  }
+
+  /** Appends a session. At the limit, the oldest session ends. */
+  UserRecord withSession(UserRecord user, String hash, boolean fromLink) {
+    List<Token> sessions = ofKind(user, Kind.SESSION);
+    Instant now = users.now();
+    Instant expiry = now.plus(SESSION_LIFETIME);
+    return user.withoutTokens(
+            token -> sessions.size() >= MAX_SESSIONS && token.equals(sessions.getFirst()))
+        .withToken(
+            new Token(
+                randomHex(6),
+                hash,
+                Kind.SESSION,
+                user.role(),
+                now,
+                expiry,
+                Optional.empty(),
+                fromLink));
   }
 
   private static UserRequestException wrongPassword() {
@@ -206,7 +224,7 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
 
   /** Removes the token that the caller has authenticated with. */
   public TokenList.Token logout(Caller caller) {
-    if (caller.method() != Method.TOKEN) {
+    if (!caller.hasToken()) {
       throw new UserRequestException(
           ErrorCode.BAD_REQUEST,
           "this request has no session to end",

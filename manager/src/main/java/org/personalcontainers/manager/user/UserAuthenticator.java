@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.ErrorCode;
@@ -12,6 +13,7 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.enrollment.MetricsCertificate;
 import org.personalcontainers.transport.http.ServerRequest;
+import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.RemotePeer;
 
@@ -42,12 +44,27 @@ public record UserAuthenticator(UserRepository users) {
     if (authorization.isPresent()) {
       return findToken(authorization.get(), origin).orElseThrow(UserAuthenticator::invalidToken);
     }
+    // A follower has already checked the headers of a request that it forwards.
+    boolean login =
+        request.path().equals(ApiEndpoints.BROWSER_LOGIN.path()) && !isFromManager(request);
+    boolean cookie = SessionCookie.secret(request).isPresent();
+    if (login || cookie || SessionCookie.isCrossOrigin(request)) {
+      SessionCookie.requireOwnPage(request);
+    }
+    if (cookie && !login) {
+      return findSession(request).orElseThrow(UserAuthenticator::endedSession);
+    }
     return switch (request.peer()) {
       // The socket's router has already checked that the user is root or in the pcctl group.
       case RemotePeer.LocalUser user -> new Caller(user.user(), UserRole.ADMIN, origin);
       case RemotePeer.Certified peer -> authenticate(peer, request);
       case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> Caller.anonymous(origin);
     };
+  }
+
+  private static boolean isFromManager(ServerRequest request) {
+    return request.peer() instanceof RemotePeer.Certified peer
+        && peer.role() == CertificateRole.MANAGER;
   }
 
   private Caller authenticate(RemotePeer.Certified peer, ServerRequest request) {
@@ -74,7 +91,7 @@ public record UserAuthenticator(UserRepository users) {
       case CERTIFICATE ->
           certificateCaller(
               caller.name(), new KeyFingerprint(caller.credential()), caller.origin());
-      case TOKEN ->
+      case TOKEN, SESSION ->
           findToken(token -> token.id().equals(caller.credential()), caller.origin())
               .orElseThrow(UserAuthenticator::invalidToken);
     };
@@ -82,7 +99,10 @@ public record UserAuthenticator(UserRepository users) {
 
   /** Returns whether the client is a node or a current user. Others are rate-limited. */
   public boolean isTrusted(ServerRequest request) {
-    return request.peer().isNodeOrLocalUser() || canReadMetrics(request);
+    // A browser loads the UI's files with the cookie, but without X-Requested-With.
+    return request.peer().isNodeOrLocalUser()
+        || canReadMetrics(request)
+        || (!SessionCookie.isCrossOrigin(request) && findSession(request).isPresent());
   }
 
   /**
@@ -105,7 +125,15 @@ public record UserAuthenticator(UserRepository users) {
   }
 
   private boolean hasValidToken(ServerRequest request) {
-    return request.header("Authorization").flatMap(value -> findToken(value, "")).isPresent();
+    return request.header("Authorization").flatMap(value -> findToken(value, "")).isPresent()
+        || (SessionCookie.isFromOwnPage(request) && findSession(request).isPresent());
+  }
+
+  private Optional<Caller> findSession(ServerRequest request) {
+    return SessionCookie.secret(request)
+        .map(TokenService::hash)
+        .flatMap(hash -> findToken(token -> token.hash().equals(hash), origin(request)))
+        .filter(caller -> caller.method() == Method.SESSION);
   }
 
   /** Returns whether the client is local, or has any valid certificate or token of a user. */
@@ -151,17 +179,13 @@ public record UserAuthenticator(UserRepository users) {
         .all()
         .flatMap(
             user ->
-                user.tokens().stream()
-                    .filter(match)
-                    .map(
-                        token ->
-                            new Caller(
-                                user.name().value(),
-                                user.limit(token.role()),
-                                origin,
-                                Method.TOKEN,
-                                token.id())))
+                user.tokens().stream().filter(match).map(token -> Caller.of(user, token, origin)))
         .findFirst();
+  }
+
+  private static UserRequestException endedSession() {
+    return new UserRequestException(
+        ErrorCode.UNAUTHENTICATED, "the session has ended", "log in again");
   }
 
   static UserRequestException invalidToken() {

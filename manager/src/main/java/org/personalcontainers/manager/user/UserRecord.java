@@ -11,6 +11,7 @@ import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /**
@@ -19,6 +20,7 @@ import org.personalcontainers.transport.identity.KeyFingerprint;
  *
  * @param tokens oldest first
  * @param enrollment the unused enrollment code; a new code replaces it
+ * @param links the unused login links, oldest first
  */
 public record UserRecord(
     UserName name,
@@ -26,10 +28,12 @@ public record UserRecord(
     List<Key> keys,
     Optional<PasswordHasher.Hash> password,
     List<Token> tokens,
-    Optional<PendingCode> enrollment) {
+    Optional<PendingCode> enrollment,
+    @StoredDefault("[]") List<PendingLink> links) {
   public UserRecord {
     keys = List.copyOf(keys);
     tokens = List.copyOf(tokens);
+    links = List.copyOf(links);
   }
 
   /** The key of an issued certificate. */
@@ -40,6 +44,7 @@ public record UserRecord(
    *
    * @param hash the SHA-256 hash of the secret
    * @param parent the id of the token that created this one
+   * @param fromLink whether this is a session that was started with a login link
    */
   public record Token(
       String id,
@@ -48,14 +53,19 @@ public record UserRecord(
       UserRole role,
       Instant createdAt,
       Instant expiresAt,
-      Optional<String> parent) {}
+      Optional<String> parent,
+      @StoredDefault("false") boolean fromLink) {}
+
+  /** A one-time login link, with the SHA-256 hash of its code. */
+  public record PendingLink(String hash, Instant expiresAt) {}
 
   /** A one-time enrollment code. Only a verifier is stored, not the code. */
   public record PendingCode(
       String id, String verifier, Enrollment.Purpose purpose, Instant expiresAt) {}
 
   static UserRecord of(UserName name, UserRole role) {
-    return new UserRecord(name, role, List.of(), Optional.empty(), List.of(), Optional.empty());
+    return new UserRecord(
+        name, role, List.of(), Optional.empty(), List.of(), Optional.empty(), List.of());
   }
 
   Optional<Token> token(String id) {
@@ -67,29 +77,39 @@ public record UserRecord(
     return role.includes(other) ? other : role;
   }
 
+  /** A session always has the role of its user, as a certificate does. */
+  UserRole roleOf(Token token) {
+    return token.kind() == TokenList.Kind.SESSION ? role : limit(token.role());
+  }
+
   UserRecord withRole(UserRole newRole) {
-    return new UserRecord(name, newRole, keys, password, tokens, enrollment);
+    return new UserRecord(name, newRole, keys, password, tokens, enrollment, links);
   }
 
   UserRecord withEnrollment(PendingCode code) {
-    return new UserRecord(name, role, keys, password, tokens, Optional.of(code));
+    return new UserRecord(name, role, keys, password, tokens, Optional.of(code), links);
   }
 
   /** Adds the key and consumes the enrollment code. */
   UserRecord enrolled(Key key) {
     List<Key> all = Stream.concat(keys.stream(), Stream.of(key)).toList();
-    return new UserRecord(name, role, all, password, tokens, Optional.empty());
+    return new UserRecord(name, role, all, password, tokens, Optional.empty(), links);
   }
 
-  /** Sets the password and ends all sessions. */
-  UserRecord withPassword(PasswordHasher.Hash hash) {
-    return new UserRecord(name, role, keys, Optional.of(hash), tokens, enrollment)
-        .withoutTokens(token -> token.kind() == TokenList.Kind.SESSION);
+  /** Sets the password, and removes the login links and all sessions but the given one. */
+  UserRecord withPassword(PasswordHasher.Hash hash, String keptSession) {
+    return new UserRecord(name, role, keys, Optional.of(hash), tokens, enrollment, List.of())
+        .withoutTokens(
+            token -> token.kind() == TokenList.Kind.SESSION && !token.id().equals(keptSession));
+  }
+
+  UserRecord withLinks(List<PendingLink> newLinks) {
+    return new UserRecord(name, role, keys, password, tokens, enrollment, newLinks);
   }
 
   UserRecord withToken(Token token) {
     List<Token> all = Stream.concat(tokens.stream(), Stream.of(token)).toList();
-    return new UserRecord(name, role, keys, password, all, enrollment);
+    return new UserRecord(name, role, keys, password, all, enrollment, links);
   }
 
   /** Removes the matching tokens and all tokens that were created with them. */
@@ -100,7 +120,8 @@ public record UserRecord(
         rest.put(token.id(), token);
       }
     }
-    return new UserRecord(name, role, keys, password, List.copyOf(rest.values()), enrollment);
+    return new UserRecord(
+        name, role, keys, password, List.copyOf(rest.values()), enrollment, links);
   }
 
   UserRecord withoutExpired(Instant now) {
@@ -110,7 +131,8 @@ public record UserRecord(
             keys.stream().filter(key -> now.isBefore(key.expiresAt())).toList(),
             password,
             tokens,
-            enrollment.filter(code -> now.isBefore(code.expiresAt())))
+            enrollment.filter(code -> now.isBefore(code.expiresAt())),
+            links.stream().filter(link -> now.isBefore(link.expiresAt())).toList())
         .withoutTokens(token -> !now.isBefore(token.expiresAt()));
   }
 

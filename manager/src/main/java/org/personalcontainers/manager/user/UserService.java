@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.ErrorCode;
@@ -83,7 +84,7 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
     return new Enrollment.Created(name, code.reveal(), CODE_LIFETIME.toSeconds());
   }
 
-  private static void rejectToken(Caller caller, String action) {
+  static void rejectToken(Caller caller, String action) {
     if (caller.method() == Method.TOKEN) {
       throw new UserRequestException(
           ErrorCode.FORBIDDEN,
@@ -178,15 +179,22 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
     return summary(users.update(name, user -> user.withRole(role)));
   }
 
-  /** Sets a password and ends the user's sessions. */
+  /** Sets a password and ends the user's sessions, except that of the caller. */
   public void setPassword(Caller caller, UserName name, UserList.PasswordChange change)
       throws InterruptedException {
-    if (!caller.user().equals(Optional.of(name))) {
+    boolean own = caller.user().equals(Optional.of(name));
+    if (!own) {
       caller.require(UserRole.ADMIN, "changing the password of another user");
     }
     PasswordHasher.validate(change.password());
     if (change.currentPassword().isEmpty()) {
       rejectToken(caller, "set a password without the current password");
+      if (own && identity(caller).currentPasswordRequired()) {
+        throw new UserRequestException(
+            ErrorCode.FORBIDDEN,
+            "the current password is required to change it",
+            "enter it, or ask an admin to run: pcctl user passwd " + name);
+      }
     } else if (!passwords.verify(
         name,
         caller.origin(),
@@ -198,7 +206,23 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
           "try again, or ask an admin to run: pcctl user passwd " + name);
     }
     PasswordHasher.Hash hash = passwords.hash(change.password());
-    users.update(name, user -> user.withPassword(hash));
+    users.update(name, user -> user.withPassword(hash, caller.credential()));
+  }
+
+  /** Describes the caller. A login link, like a certificate, can replace a forgotten password. */
+  public CallerIdentity identity(Caller caller) {
+    Optional<UserRecord> user = caller.user().flatMap(users::find);
+    boolean fromLink =
+        user.flatMap(found -> found.token(caller.credential()))
+            .filter(UserRecord.Token::fromLink)
+            .isPresent();
+    return new CallerIdentity(
+        caller.name(),
+        caller.role(),
+        caller.origin(),
+        caller.method(),
+        user.flatMap(UserRecord::password).isPresent(),
+        caller.hasToken() && !fromLink);
   }
 
   /** Removes a user with all of its credentials. */

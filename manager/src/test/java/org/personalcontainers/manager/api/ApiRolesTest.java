@@ -33,6 +33,8 @@ class ApiRolesTest {
       """
       none POST /v1/enrollments
       none POST /v1/session
+      none POST /v1/browser-session
+      viewer POST /v1/login-links
       viewer GET /v1/openapi.json
       viewer GET /v1/cluster
       viewer GET /v1/status
@@ -262,6 +264,8 @@ class ApiRolesTest {
   /** The request has no body and names an object that does not exist, so it changes nothing. */
   private static ServerRequest request(Client client, ApiEndpoint<?, ?> endpoint) {
     String path = endpoint.path().replaceAll("\\{\\w+}", "missing");
-    return client.request(endpoint.method(), path, new TreeMap<>(), new byte[0]);
+    return client
+        .with("x-requested-with", "fetch")
+        .request(endpoint.method(), path, new TreeMap<>(), new byte[0]);
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,6 +40,12 @@ public final class UserApiFixture {
   public record Client(RemotePeer peer, Map<String, String> headers) {
     static Client of(TokenList.Created token) {
       return new Client(ANONYMOUS.peer(), Map.of("authorization", "Bearer " + token.secret()));
+    }
+
+    Client with(String header, String value) {
+      Map<String, String> more = new HashMap<>(headers);
+      more.put(header, value);
+      return new Client(peer, more);
     }
 
     ServerRequest request(

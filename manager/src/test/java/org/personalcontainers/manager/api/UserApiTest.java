@@ -152,8 +152,10 @@ class UserApiTest {
     users.ok(first, ApiEndpoints.LOGOUT.call());
     assertEquals(401, users.status(first, WHOAMI));
     assertEquals(403, users.status(second, passwordChange("anna", Optional.of("wrong"))));
+    Client third = Client.of(users.ok(ANONYMOUS, login("anna", PASSWORD)));
     users.ok(second, passwordChange("anna", Optional.of(PASSWORD)));
-    assertEquals(401, users.status(second, WHOAMI));
+    assertEquals(200, users.status(second, WHOAMI));
+    assertEquals(401, users.status(third, WHOAMI));
   }
 
   @Test
@@ -209,7 +211,7 @@ class UserApiTest {
 
     assertEquals(401, users.status(new Client(ANONYMOUS.peer(), asRoot), WHOAMI));
     assertEquals("anna", users.ok(new Client(viewer.peer(), asRoot), WHOAMI).name());
-    assertEquals(anna.identity(), users.ok(follower, WHOAMI));
+    assertEquals(users.ok(viewer, WHOAMI), users.ok(follower, WHOAMI));
     users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "anna"));
     assertEquals(401, users.status(follower, WHOAMI));
   }

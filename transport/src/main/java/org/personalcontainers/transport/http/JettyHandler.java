@@ -109,9 +109,8 @@ final class JettyHandler extends Handler.Abstract {
                 connection.origin(),
                 headers(request));
     boolean member =
-        isMember.test(connection.peer())
-            || (request.getLength() > limits.unauthenticatedBodyBytes()
-                && handler.trusts(withBody.apply(new byte[0])));
+        isMember.test(connection.peer()) || handler.trusts(withBody.apply(new byte[0]));
+    connection.setTrusted(member);
     int length = length(request, member ? limits.bodyBytes() : limits.unauthenticatedBodyBytes());
     Semaphore budget = member ? memberBodyBytes : unauthenticatedBodyBytes;
     if (!budget.tryAcquire(length)) {
@@ -227,13 +226,14 @@ final class JettyHandler extends Handler.Abstract {
 
   private void stream(ServerResponse result, Response response, ServerConnection connection)
       throws IOException, InterruptedException {
-    if (!streams.tryAcquire()) {
+    ServerResponse.StreamBody body = result.streamBody().orElseThrow();
+    int permits = body instanceof ServerResponse.FileBody ? 0 : 1;
+    if (!streams.tryAcquire(permits)) {
       throw new RejectedException(
           ErrorCode.UNAVAILABLE, "too many open streams; close one or try again later");
     }
     try {
       writeHead(result, response);
-      ServerResponse.StreamBody body = result.streamBody().orElseThrow();
       StreamOutput direct =
           new StreamOutput(response, connection, body.writeTimeout().orElse(limits.response()));
       direct.send(false, BufferUtil.EMPTY_BUFFER);
@@ -242,7 +242,7 @@ final class JettyHandler extends Handler.Abstract {
       out.flush();
       direct.send(true, BufferUtil.EMPTY_BUFFER);
     } finally {
-      streams.release();
+      streams.release(permits);
     }
   }
 

@@ -47,12 +47,16 @@ final class OpenConnections {
 
   /**
    * Selects the oldest unauthenticated connection of the address that has the most. An address can
-   * therefore displace only addresses that have more connections than it has.
+   * therefore displace only addresses that have more connections than it has. Connections with a
+   * token or a session cookie are selected only if there are no anonymous ones.
    */
   private Optional<ServerConnection> selectForEviction(Optional<InetAddress> newOrigin) {
+    List<ServerConnection> candidates =
+        open.stream().filter(connection -> !isMember.test(connection.peer())).toList();
+    boolean allTrusted = candidates.stream().allMatch(ServerConnection::isTrusted);
     Map<Optional<InetAddress>, List<ServerConnection>> unauthenticated =
-        open.stream()
-            .filter(connection -> !isMember.test(connection.peer()))
+        candidates.stream()
+            .filter(connection -> allTrusted || !connection.isTrusted())
             .collect(
                 Collectors.groupingBy(
                     ServerConnection::origin, LinkedHashMap::new, Collectors.toList()));

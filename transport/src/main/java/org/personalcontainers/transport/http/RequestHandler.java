@@ -11,7 +11,8 @@ public interface RequestHandler {
 
   /**
    * Returns whether the headers of a request authenticate a peer that is not a member, which can
-   * then send a body as large as a member's. Called before the body is read; must not block.
+   * then send a body as large as a member's, and is evicted last. Called before the body is read;
+   * must not block.
    */
   default boolean trusts(ServerRequest withoutBody) {
     return false;

@@ -51,6 +51,7 @@ final class ServerConnection {
   private volatile RemotePeer peer = new RemotePeer.Anonymous();
   private volatile Phase phase = Phase.HANDSHAKE;
   private volatile boolean closed;
+  private volatile boolean trusted;
   private volatile @Nullable EndPoint endPoint;
   private @Nullable Thread worker;
 
@@ -134,6 +135,15 @@ final class ServerConnection {
 
   RemotePeer peer() {
     return peer;
+  }
+
+  /** Returns whether the last request had valid credentials. */
+  boolean isTrusted() {
+    return trusted;
+  }
+
+  void setTrusted(boolean value) {
+    trusted = value;
   }
 
   /** Sets the peer after the TLS handshake. */

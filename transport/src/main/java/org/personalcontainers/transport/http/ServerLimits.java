@@ -67,6 +67,24 @@ public record ServerLimits(
   }
 
   /**
+   * Returns limits for a port that browsers use. Each opens six connections, several can share an
+   * address, and they also send the cookies of other apps on the same host or domain.
+   */
+  public ServerLimits withBrowsers() {
+    return new ServerLimits(
+        connections,
+        2 * connectionsPerAddress,
+        2 * headBytes,
+        bodyBytes,
+        unauthenticatedBodyBytes,
+        totalBodyBytes,
+        handshake,
+        idle,
+        request,
+        response);
+  }
+
+  /**
    * Returns the calculated maximum memory of all connections: buffers, heads, TLS records and
    * bodies, which a handler typically copies once.
    */

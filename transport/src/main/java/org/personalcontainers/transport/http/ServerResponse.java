@@ -45,6 +45,10 @@ public record ServerResponse(
     }
   }
 
+  /** A body that never waits for data, such as a file. It does not count as an open stream. */
+  @FunctionalInterface
+  public interface FileBody extends StreamBody {}
+
   public ServerResponse {
     if (status < 200 || status > 599) {
       throw new IllegalArgumentException("invalid response status " + status);
@@ -113,6 +117,16 @@ public record ServerResponse(
     Map<String, String> more = new HashMap<>(headers);
     more.put(name, value);
     return new ServerResponse(status, type, body, Map.copyOf(more), streamBody);
+  }
+
+  /** Returns the value of the Set-Cookie header. */
+  public Optional<String> cookie() {
+    return Optional.ofNullable(headers.get("Set-Cookie"));
+  }
+
+  /** Returns a copy that has the Set-Cookie header, if a value is given. */
+  public ServerResponse withCookie(Optional<String> cookie) {
+    return cookie.map(value -> withHeader("Set-Cookie", value)).orElse(this);
   }
 
   /** Returns the Retry-After value for a rate-limited client. */

@@ -1,9 +1,12 @@
 package org.personalcontainers.transport.identity;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +17,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -81,7 +85,7 @@ public final class ClusterTls {
    * handshake proves only possession of the key.
    */
   public SSLContext forOneConnection() {
-    return context(new AnyKeyTrustManager());
+    return context(new AnyKeyTrustManager(authenticator.map(PeerAuthenticator::ca)));
   }
 
   /**
@@ -100,6 +104,18 @@ public final class ClusterTls {
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("TLS 1.3 is not available", e);
+    }
+  }
+
+  /** Connects to a manager of this cluster and returns its certificate. */
+  public X509Certificate managerCertificate(InetSocketAddress address, Duration timeout)
+      throws IOException {
+    try (SSLSocket socket =
+        (SSLSocket) context(Set.of(CertificateRole.MANAGER)).getSocketFactory().createSocket()) {
+      socket.connect(address, (int) timeout.toMillis());
+      socket.setSoTimeout((int) timeout.toMillis());
+      socket.startHandshake();
+      return (X509Certificate) socket.getSession().getPeerCertificates()[0];
     }
   }
 

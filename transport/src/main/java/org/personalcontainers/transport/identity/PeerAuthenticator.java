@@ -60,6 +60,10 @@ final class PeerAuthenticator {
         .map(subject -> new PeerAuthenticator(ca, subject, clock, revoked));
   }
 
+  X509Certificate ca() {
+    return ca;
+  }
+
   /** Returns the member that the certificate identifies, or empty if it is invalid or revoked. */
   Optional<RemotePeer.Certified> authenticate(X509Certificate certificate) {
     return CertificateSubject.of(certificate.getSubjectX500Principal())

@@ -1,0 +1,177 @@
+package org.personalcontainers.cli.user;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.URI;
+import java.security.cert.CertificateEncodingException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.personalcontainers.cli.client.ApiClient;
+import org.personalcontainers.cli.client.ApiGetCommand;
+import org.personalcontainers.cli.client.ClusterContext;
+import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.command.CliCommand;
+import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.BrowserLogin;
+import org.personalcontainers.core.api.CallerIdentity;
+import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.Enrollment;
+import org.personalcontainers.core.api.UserList;
+import org.personalcontainers.core.api.UserName;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.transport.identity.CertificatePemCodec;
+import org.personalcontainers.transport.identity.ClusterTls;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code pcctl ui}. */
+public final class UiCommand implements CliCommand {
+  private static final String USER = "--user";
+  private static final UserName ADMIN = new UserName("admin");
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+  /** The links to one login code, with the preferred one first. */
+  public record LoginLinks(UserName user, UserRole role, Instant expiresAt, List<LoginUrl> links) {}
+
+  /**
+   * A link to one manager, or to the ingress.
+   *
+   * @param fingerprint the SHA-256 hash of the manager's certificate, if it could be read
+   */
+  public record LoginUrl(String url, Optional<String> fingerprint) {}
+
+  @Override
+  public String name() {
+    return "ui";
+  }
+
+  @Override
+  public String summary() {
+    return "Print a one-time login link to the web UI";
+  }
+
+  @Override
+  public CommandSpec spec() {
+    return ApiGetCommand.helpPage(
+            this,
+            "pcctl ui [OPTIONS]",
+            List.of(
+                "The link can be used once, within 10 minutes, on any manager. Only an admin can create one for another user.",
+                "On a manager node, the default user is admin. It is added with the admin role if it does not exist."),
+            List.of("pcctl ui", "pcctl ui --user anna"))
+        .addOption(CliOptions.value("NAME", "User to log in as (default: you)", USER));
+  }
+
+  @Override
+  public ExitCode run(ParseResult args, CliConsole console) {
+    OutputFormat format = OutputFormat.of(args);
+    Optional<UserName> named = UserOptions.value(args, USER).map(UserOptions::parseName);
+    try (ApiClient client = new EndpointResolver(console).manager(args)) {
+      List<String> managers = managerUrls(client);
+      var request = new BrowserLogin.LinkRequest(named.or(() -> localDefault(client, console)));
+      BrowserLogin.Link link = client.send(ApiEndpoints.CREATE_LOGIN_LINK.call(request));
+      ClusterTls tls = ClusterTls.trusting(CertificatePemCodec.decode(link.ca()));
+      String path = "/login#code=" + link.code();
+      List<LoginUrl> urls = new ArrayList<>();
+      link.ingressHost()
+          .ifPresent(host -> urls.add(new LoginUrl("https://" + host + path, Optional.empty())));
+      managers.forEach(
+          url -> urls.add(new LoginUrl(url + path, fingerprint(tls, URI.create(url)))));
+      LoginLinks links = new LoginLinks(link.user(), link.role(), link.expiresAt(), urls);
+      if (format == OutputFormat.TABLE) {
+        console.out().print(describe(links));
+      } else {
+        new ResponseOutput<>(JsonCodec.of(LoginLinks.class), links, List.of())
+            .print(console.out(), format);
+      }
+      return ExitCode.SUCCESS;
+    }
+  }
+
+  /** A local account is not a cluster user, so it logs in as the user admin. */
+  private static Optional<UserName> localDefault(ApiClient client, CliConsole console) {
+    if (client.send(ApiEndpoints.WHOAMI).method() != CallerIdentity.Method.LOCAL) {
+      return Optional.empty();
+    }
+    if (client.send(ApiEndpoints.LIST_USERS).users().stream()
+        .noneMatch(user -> user.name().equals(ADMIN))) {
+      var request = new UserList.AddRequest(UserRole.ADMIN, Enrollment.Purpose.API);
+      client.send(ApiEndpoints.ADD_USER.with(ApiParameters.USER, ADMIN).withBody(request));
+      console.err().println("Added user admin with the admin role.");
+    }
+    return Optional.of(ADMIN);
+  }
+
+  /** Starts with the context's URL or this node's address. */
+  private static List<String> managerUrls(ApiClient client) {
+    ClusterStatus status = client.send(ApiEndpoints.GET_STATUS);
+    var reachable =
+        status.managers().stream()
+            .filter(manager -> manager.state() != ClusterStatus.ManagerState.UNREACHABLE)
+            .map(ClusterStatus.Manager::node)
+            .toList();
+    Stream<String> all =
+        status.nodes().stream()
+            .filter(node -> reachable.contains(node.name()))
+            .flatMap(node -> node.address().stream())
+            .sorted(Comparator.comparing(address -> !isLocal(address)))
+            .map(ClusterContext::urlOf);
+    return Stream.concat(client.url().stream(), all).distinct().toList();
+  }
+
+  private static boolean isLocal(IpAddress address) {
+    try {
+      return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address.value())) != null;
+    } catch (SocketException e) {
+      return false;
+    }
+  }
+
+  private static Optional<String> fingerprint(ClusterTls tls, URI url) {
+    try {
+      var address = new InetSocketAddress(url.getHost(), url.getPort());
+      byte[] certificate = tls.managerCertificate(address, CONNECT_TIMEOUT).getEncoded();
+      return Optional.of(ContentHash.of(certificate).value());
+    } catch (IOException | CertificateEncodingException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static String describe(LoginLinks links) {
+    StringBuilder text = new StringBuilder();
+    text.append(
+        "To log in as %s (%s role), open this link. It can be used once, within 10 minutes:\n"
+            .formatted(links.user(), links.role().label()));
+    text.append("  %s\n".formatted(links.links().getFirst().url()));
+    if (links.links().size() > 1) {
+      text.append("\nIf you cannot reach that address, use one of these:\n");
+      links.links().stream().skip(1).forEach(link -> text.append("  %s\n".formatted(link.url())));
+    }
+    text.append(
+        "\nAt a manager's address, the browser warns about the certificate, because the cluster issued it.\n");
+    text.append("Continue if the browser shows the same SHA-256 fingerprint for it:\n");
+    for (LoginUrl link : links.links()) {
+      link.fingerprint()
+          .ifPresent(
+              hash -> text.append("  %s  %s\n".formatted(URI.create(link.url()).getHost(), hash)));
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,44 @@
+package org.personalcontainers.core.api;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A login to the web UI: either a name and a password, or a code.
+ *
+ * @param code the code of a login link
+ */
+public record BrowserLogin(
+    Optional<UserName> name, Optional<String> password, Optional<String> code) {
+  @Override
+  public String toString() {
+    return "BrowserLogin[" + name + "]";
+  }
+
+  /**
+   * A request for a login link.
+   *
+   * @param user defaults to the client's user
+   */
+  public record LinkRequest(Optional<UserName> user) {}
+
+  /**
+   * A new login link. Its URL is {@code https://HOST/login#code=CODE}, for any manager.
+   *
+   * @param code valid for one login; it cannot be retrieved later
+   * @param ca the cluster CA certificate, in PEM
+   * @param ingressHost the host name at which the ingress serves the web UI, if it does
+   */
+  public record Link(
+      UserName user,
+      UserRole role,
+      String code,
+      Instant expiresAt,
+      String ca,
+      Optional<String> ingressHost) {
+    @Override
+    public String toString() {
+      return "Link[" + user + "]";
+    }
+  }
+}
