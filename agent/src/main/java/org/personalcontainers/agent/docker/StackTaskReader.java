@@ -10,8 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.personalcontainers.core.api.NodeTasks;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.api.StackTasks.Task;
 import org.personalcontainers.core.api.StackTasks.TaskState;
@@ -20,7 +22,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 
-/** Lists the tasks of a stack on all nodes. Works only on a swarm manager. */
+/** Lists the tasks of a stack or node. Works only on a swarm manager. */
 public record StackTaskReader(DockerApiClient api) {
   private static final Comparator<Task> ORDER =
       Comparator.comparing(Task::service)
@@ -32,30 +34,73 @@ public record StackTaskReader(DockerApiClient api) {
   /** The name of a swarm node, and whether swarm has lost contact with it. */
   private record Host(Optional<NodeName> name, boolean isDown) {}
 
+  private record Owner(StackName stack, ServiceName service) {}
+
   public StackTasks read(StackName stack) throws IOException {
-    Map<String, ServiceName> services = new HashMap<>();
+    Map<String, Owner> services = services(SwarmStackService.STACK_LABEL + "=" + stack);
+    return new StackTasks(
+        services.isEmpty()
+            ? List.of()
+            : tasks("service", services.keySet(), services, hosts()).stream()
+                .map(NodeTasks.Item::task)
+                .toList());
+  }
+
+  /** Returns the tasks on a node that run or are meant to run. */
+  public NodeTasks read(NodeName node) throws IOException {
+    Map<String, Host> hosts = hosts();
+    hosts.values().removeIf(host -> !host.name().equals(Optional.of(node)));
+    if (hosts.isEmpty()) {
+      return new NodeTasks(List.of());
+    }
+    return new NodeTasks(
+        tasks("node", hosts.keySet(), services(SwarmStackService.STACK_LABEL), hosts).stream()
+            .filter(item -> isCurrent(item.task()))
+            .toList());
+  }
+
+  private static boolean isCurrent(Task task) {
+    return task.state() == TaskState.RUNNING
+        || task.desiredState() == TaskState.RUNNING
+        || task.desiredState() == TaskState.READY;
+  }
+
+  private Map<String, Owner> services(String label) throws IOException {
+    Map<String, Owner> services = new HashMap<>();
     api.forEach(
-            DockerApiClient.filtered(
-                "/services", "label", List.of(SwarmStackService.STACK_LABEL + "=" + stack)),
+            DockerApiClient.filtered("/services", "label", List.of(label)),
             json ->
                 SwarmStackService.parse(json)
-                    .ifPresent(service -> services.put(service.id(), service.name())))
+                    .ifPresent(
+                        service ->
+                            services.put(service.id(), new Owner(service.stack(), service.name()))))
         .orThrow();
-    if (services.isEmpty()) {
-      return new StackTasks(List.of());
-    }
+    return services;
+  }
+
+  private Map<String, Host> hosts() throws IOException {
     Map<String, Host> hosts = new HashMap<>();
     api.forEach("/nodes", node -> hosts.put(node.path("ID").asText(), host(node))).orThrow();
-    List<Task> tasks = new ArrayList<>();
+    return hosts;
+  }
+
+  private List<NodeTasks.Item> tasks(
+      String filter, Set<String> ids, Map<String, Owner> services, Map<String, Host> hosts)
+      throws IOException {
+    List<NodeTasks.Item> tasks = new ArrayList<>();
     api.forEach(
-            DockerApiClient.filtered(
-                TaskListReader.KIND, "service", new TreeSet<>(services.keySet())),
+            DockerApiClient.filtered(TaskListReader.KIND, filter, new TreeSet<>(ids)),
             json ->
                 Optional.ofNullable(services.get(json.path("ServiceID").asText()))
-                    .ifPresent(service -> tasks.add(task(json, service, hosts))))
+                    .ifPresent(
+                        owner ->
+                            tasks.add(
+                                new NodeTasks.Item(
+                                    owner.stack(), task(json, owner.service(), hosts)))))
         .orThrow();
-    tasks.sort(ORDER);
-    return new StackTasks(tasks);
+    tasks.sort(
+        Comparator.comparing(NodeTasks.Item::stack).thenComparing(NodeTasks.Item::task, ORDER));
+    return tasks;
   }
 
   private static Host host(JsonNode node) {

@@ -56,6 +56,29 @@ class StackTaskReaderTest extends StackDaemonFixture {
   }
 
   @Test
+  void listsOnlyCurrentTasksOfNodeWithTheirStack() throws IOException {
+    daemon.stub(
+        "GET /services?filters=" + encoded("{\"label\":[\"com.docker.stack.namespace\"]}"),
+        200,
+        "[" + service(1, NO_UPDATE) + "]");
+    daemon.stub(
+        "GET /tasks?filters=" + encoded("{\"node\":[\"node2\"]}"),
+        200,
+        "[%s,%s]"
+            .formatted(
+                created("2026-11-29T10:00:00Z", "\"State\":\"failed\""),
+                created("2026-11-29T10:00:05Z", "\"State\":\"running\"")));
+    StackTaskReader reader = new StackTaskReader(daemon.client());
+
+    assertEquals(
+        List.of("blog RUNNING"),
+        reader.read(new NodeName("pi2")).tasks().stream()
+            .map(item -> item.stack() + " " + item.task().state())
+            .toList());
+    assertEquals(List.of(), reader.read(new NodeName("pi3")).tasks());
+  }
+
+  @Test
   void doesNotReportTaskOnDeadNodeAsRunning() throws IOException {
     stubNode("down");
     assertEquals(

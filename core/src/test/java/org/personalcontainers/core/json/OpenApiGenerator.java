@@ -167,11 +167,20 @@ final class OpenApiGenerator {
           // OpenAPI 3.1 cannot describe the items of a stream.
           case EVENT_STREAM ->
               object(
-                  "text/event-stream",
-                  object("schema", STRING, "x-data-schema", schema(codecs.of(type))));
+                  "text/event-stream", object("schema", STRING, "x-data-schema", streamItem(type)));
         };
     return object(
         "200", object("description", "Success", "content", content), "4XX", ERROR, "5XX", ERROR);
+  }
+
+  /** Names a sealed type too, because code generators ignore the extension that refers to it. */
+  private Map<String, Object> streamItem(Class<?> type) {
+    Map<String, Object> schema = schema(codecs.of(type));
+    if (!type.isSealed()) {
+      return schema;
+    }
+    schemas.put(type.getSimpleName(), schema);
+    return object("$ref", "#/components/schemas/" + type.getSimpleName());
   }
 
   private Map<String, Object> json(Class<?> type) {

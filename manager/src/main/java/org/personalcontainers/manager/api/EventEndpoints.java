@@ -1,12 +1,8 @@
 package org.personalcontainers.manager.api;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
@@ -27,7 +23,8 @@ final class EventEndpoints {
   private static final int MAX_STREAMS_PER_USER = 4;
 
   private final ApiContext context;
-  private final Map<String, Integer> openStreams = new ConcurrentHashMap<>();
+  private final StreamLimiter limiter =
+      new StreamLimiter("event", MAX_STREAMS_PER_USER, Integer.MAX_VALUE);
 
   EventEndpoints(ApiContext context) {
     this.context = context;
@@ -69,34 +66,13 @@ final class EventEndpoints {
           "new events cannot be stored while the cluster has no leader",
           "to list this manager's pending events, run: pcctl events");
     }
-    String user = apiRequest.caller().name();
-    if (openStreams.getOrDefault(user, 0) >= MAX_STREAMS_PER_USER) {
-      throw new ApiException(
-          ErrorCode.RATE_LIMITED,
-          "too many open event streams for %s (the limit is %d)"
-              .formatted(user, MAX_STREAMS_PER_USER),
-          "close one and try again");
-    }
     EventStream stream =
         new EventStream(
             context.eventLog(),
             filter(apiRequest),
             () -> !hasLostLeader() && apiRequest.isStillAuthorized(),
             KEEP_ALIVE);
-    return ServerResponse.stream("text/event-stream", out -> write(user, stream, after, out))
-        .withHeader("Cache-Control", "no-store");
-  }
-
-  /** A stream is counted only here, because the server may never start to send a response. */
-  private void write(String user, EventStream stream, long after, OutputStream out)
-      throws IOException, InterruptedException {
-    try {
-      if (openStreams.merge(user, 1, Integer::sum) <= MAX_STREAMS_PER_USER) {
-        stream.write(after, out);
-      }
-    } finally {
-      openStreams.computeIfPresent(user, (_, count) -> count == 1 ? null : count - 1);
-    }
+    return limiter.open(apiRequest.caller().name(), out -> stream.write(after, out));
   }
 
   private boolean hasLostLeader() {

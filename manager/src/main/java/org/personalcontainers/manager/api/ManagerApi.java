@@ -36,6 +36,7 @@ import org.personalcontainers.manager.registry.RegistryLogins;
 import org.personalcontainers.manager.spec.VolumeReplicationService;
 import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.ExternalResourceCheck;
+import org.personalcontainers.manager.stack.NodeTaskLookup;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -60,6 +61,7 @@ public final class ManagerApi implements RequestHandler {
   private final ApiContext context;
   private final UserAuthenticator authenticator;
   private final ApiRouter router;
+  private volatile RequestHandler forwarder = this;
 
   /** The services that the endpoints use. */
   public record Dependencies(
@@ -93,7 +95,28 @@ public final class ManagerApi implements RequestHandler {
             dependencies.volumes(),
             DirectorySpaceSource.of(dependencies.agents()));
     this.authenticator = new UserAuthenticator(users);
-    this.router = new ApiRouter(routes(dependencies, context, users), authenticator::refresh);
+    List<ApiRoute> routes = new ArrayList<>(routes(dependencies, context, users));
+    routes.add(
+        new WatchEndpoint(
+                context,
+                dependencies.self(),
+                dependencies.usage(),
+                request -> forwarder.handle(request),
+                Duration.ofSeconds(1))
+            .route());
+    routes.add(nodeTasksRoute(dependencies, context));
+    this.router = new ApiRouter(routes, authenticator::refresh);
+  }
+
+  /** Sets the handler through which watch streams read from the leader. */
+  public void setForwarder(RequestHandler handler) {
+    forwarder = handler;
+  }
+
+  private static ApiRoute nodeTasksRoute(Dependencies dependencies, ApiContext context) {
+    NodeTaskLookup lookup = new NodeTaskLookup(context, dependencies.agents());
+    return ApiRoute.of(
+        ApiEndpoints.LIST_NODE_TASKS, request -> lookup.list(request.path(ApiParameters.NODE)));
   }
 
   private static List<ApiRoute> routes(

@@ -181,7 +181,8 @@ public final class EventLog implements EventSink {
         pending.values().stream().map(EventRecord::event).filter(filter).toList());
   }
 
-  private long lastId() {
+  /** Returns the ID of the newest stored event, or 0. */
+  public synchronized long lastId() {
     return stored.isEmpty() ? 0 : stored.getLast().event().id();
   }
 

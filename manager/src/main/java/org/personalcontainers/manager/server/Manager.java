@@ -134,6 +134,7 @@ public final class Manager implements AutoCloseable {
     RequestHandler leaderForwarder =
         cloneDetector.guard(
             new LeaderForwarder(api, lifecycle, self::tls, paths.apiAddress().getPort()));
+    api.setForwarder(leaderForwarder);
     RequestHandler routes = withMetrics(leaderForwarder, metrics, lifecycle, api, clock);
 
     BoundedHttpServer socket =

@@ -2,7 +2,9 @@ package org.personalcontainers.manager.stack;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.UnhealthyContainers;
@@ -28,25 +30,26 @@ public record StackTaskLookup(ApiContext context, Source source) {
       throw ApiException.notFound(
           "stack \"" + name + "\" not found", "to list stacks, run: pcctl stack ls");
     }
-    NodeSpec swarmManager =
-        view.input()
-            .swarm()
-            .flatMap(swarm -> Optional.ofNullable(view.input().spec().nodes().get(swarm.via())))
-            .orElseThrow(
-                () -> ApiException.unavailable("no swarm manager is reachable", "try again"));
     try {
-      UnhealthyContainers unhealthy = new UnhealthyContainers(view.input().statuses().values());
       return new StackTasks(
-          source.read(swarmManager, name).tasks().stream()
-              .map(
-                  task ->
-                      task.containerId()
-                          .flatMap(unhealthy::error)
-                          .map(task::withError)
-                          .orElse(task))
+          source.read(swarmManager(view.input()), name).tasks().stream()
+              .map(healthErrors(view.input()))
               .toList());
     } catch (IOException e) {
       throw ApiException.unavailable("cannot list the tasks: " + e.getMessage(), "try again");
     }
+  }
+
+  static NodeSpec swarmManager(PlanningInput input) {
+    return input
+        .swarm()
+        .flatMap(swarm -> Optional.ofNullable(input.spec().nodes().get(swarm.via())))
+        .orElseThrow(() -> ApiException.unavailable("no swarm manager is reachable", "try again"));
+  }
+
+  /** Returns a function that adds the result of a failed health check to a task. */
+  static UnaryOperator<StackTasks.Task> healthErrors(PlanningInput input) {
+    UnhealthyContainers unhealthy = new UnhealthyContainers(input.statuses().values());
+    return task -> task.containerId().flatMap(unhealthy::error).map(task::withError).orElse(task);
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ClusterUsage;
+import org.personalcontainers.core.api.RecentUsage;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -48,6 +50,7 @@ public final class UsageMonitor {
   private final Map<NodeName, MonitoredNode> monitored = new TreeMap<>();
   private final Map<NodeName, ClusterUsage.Node> latest = new ConcurrentHashMap<>();
   private final Map<NodeName, UsageSeries> nodeHistory = new HashMap<>();
+  private final Map<NodeName, UsageSeries> lastHour = new HashMap<>();
 
   /** The service that ran most recently is last. */
   private final SequencedMap<SwarmServiceName, UsageSeries> serviceHistory = new LinkedHashMap<>();
@@ -86,7 +89,31 @@ public final class UsageMonitor {
 
   /** Returns the current usage. Blocks for a few seconds at most. */
   public ClusterUsage current() throws InterruptedException {
-    return measure(MonitoredNode::current);
+    ClusterUsage usage = measure(MonitoredNode::current);
+    storeFirstPoints(usage);
+    return usage;
+  }
+
+  /** Gives new nodes and services a history before the next periodic measurement. */
+  private synchronized void storeFirstPoints(ClusterUsage usage) {
+    store(
+        new ClusterUsage(
+            usage.nodes().stream().filter(node -> !nodeHistory.containsKey(node.name())).toList(),
+            usage.services().stream()
+                .filter(service -> !serviceHistory.containsKey(service.name()))
+                .toList()),
+        clock.instant());
+  }
+
+  /** Measures now if no node has a history yet. */
+  public void ensureHistory() throws InterruptedException {
+    if (!hasHistory()) {
+      current();
+    }
+  }
+
+  private synchronized boolean hasHistory() {
+    return !nodeHistory.isEmpty();
   }
 
   /**
@@ -131,7 +158,10 @@ public final class UsageMonitor {
     for (ClusterUsage.Node node : usage.nodes()) {
       UsageSeries series = nodeHistory.computeIfAbsent(node.name(), _ -> UsageSeries.forNode());
       node.usage().ifPresent(machine -> series.add(now, machine));
+      UsageSeries hour = lastHour.computeIfAbsent(node.name(), _ -> UsageSeries.forLastHour());
+      node.usage().ifPresent(machine -> hour.add(now, machine));
     }
+    lastHour.values().removeIf(series -> series.isExpired(now));
     nodeHistory.values().removeIf(series -> series.isExpired(now));
     for (ClusterUsage.Service service : usage.services()) {
       UsageSeries series =
@@ -146,18 +176,27 @@ public final class UsageMonitor {
     }
   }
 
+  /** Returns the one-minute samples of these nodes. */
+  public synchronized RecentUsage lastHour(Set<NodeName> names) {
+    SortedMap<NodeName, ClusterUsage.History> histories = new TreeMap<>();
+    names.forEach(
+        name ->
+            histories.put(
+                name, history(UsageSeries.RECENT_STEP, Optional.ofNullable(lastHour.get(name)))));
+    return new RecentUsage(histories);
+  }
+
   public synchronized ClusterUsage.History history(NodeName node) {
-    return history(Optional.ofNullable(nodeHistory.get(node)));
+    return history(UsageSeries.STEP, Optional.ofNullable(nodeHistory.get(node)));
   }
 
   public synchronized ClusterUsage.History history(SwarmServiceName service) {
-    return history(Optional.ofNullable(serviceHistory.get(service)));
+    return history(UsageSeries.STEP, Optional.ofNullable(serviceHistory.get(service)));
   }
 
-  private ClusterUsage.History history(Optional<UsageSeries> series) {
+  private ClusterUsage.History history(Duration step, Optional<UsageSeries> series) {
     return new ClusterUsage.History(
-        UsageSeries.STEP.toSeconds(),
-        series.map(found -> found.points(clock.instant())).orElse(List.of()));
+        step.toSeconds(), series.map(found -> found.points(clock.instant())).orElse(List.of()));
   }
 
   private ClusterUsage measure(Function<MonitoredNode, UsageMeter> meter)

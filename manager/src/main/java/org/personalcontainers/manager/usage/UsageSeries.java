@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ClusterUsage;
 
-/** The five-minute averages of one node or service for 24 hours, in 1.2 KB per quantity. */
+/** The average usage of one node or service in each step. 24 hours take 1.2 KB per quantity. */
 final class UsageSeries {
   static final Duration STEP = Duration.ofMinutes(5);
   private static final int STEPS = (int) Duration.ofHours(24).dividedBy(STEP);
 
+  static final Duration RECENT_STEP = Duration.ofMinutes(1);
+  private static final int RECENT_STEPS = 60;
   private static final int CPU = 0;
   private static final int MEMORY = 1;
   private static final int DISK = 2;
@@ -24,20 +26,28 @@ final class UsageSeries {
   /** The number of values of each quantity in the newest step. */
   private final int[] counts;
 
+  private final long stepSeconds;
+  private final int steps;
   private long newestStep;
 
-  private UsageSeries(int quantities) {
-    this.averages = new float[quantities][STEPS];
+  private UsageSeries(int quantities, Duration step, int steps) {
+    this.stepSeconds = step.toSeconds();
+    this.steps = steps;
+    this.averages = new float[quantities][steps];
     this.counts = new int[quantities];
     Arrays.stream(averages).forEach(ring -> Arrays.fill(ring, Float.NaN));
   }
 
   static UsageSeries forNode() {
-    return new UsageSeries(TEMPERATURE + 1);
+    return new UsageSeries(TEMPERATURE + 1, STEP, STEPS);
+  }
+
+  static UsageSeries forLastHour() {
+    return new UsageSeries(TEMPERATURE + 1, RECENT_STEP, RECENT_STEPS);
   }
 
   static UsageSeries forService() {
-    return new UsageSeries(MEMORY + 1);
+    return new UsageSeries(MEMORY + 1, STEP, STEPS);
   }
 
   void add(Instant time, ClusterUsage.Machine machine) {
@@ -63,7 +73,7 @@ final class UsageSeries {
   /** Clears the steps in between. If the clock was set back, those are the ones in the future. */
   private void advanceTo(long step) {
     long first = Math.min(step, newestStep) + 1;
-    for (long i = 0; i < Math.min(Math.abs(step - newestStep), STEPS); i++) {
+    for (long i = 0; i < Math.min(Math.abs(step - newestStep), steps); i++) {
       for (float[] ring : averages) {
         ring[index(first + i)] = Float.NaN;
       }
@@ -73,17 +83,17 @@ final class UsageSeries {
   }
 
   boolean isExpired(Instant now) {
-    return Math.abs(step(now) - newestStep) >= STEPS;
+    return Math.abs(step(now) - newestStep) >= steps;
   }
 
   List<ClusterUsage.Point> points(Instant now) {
     List<ClusterUsage.Point> points = new ArrayList<>();
-    for (long step = Math.max(step(now), newestStep) - STEPS + 1; step <= newestStep; step++) {
+    for (long step = Math.max(step(now), newestStep) - steps + 1; step <= newestStep; step++) {
       Optional<Long> cpu = value(CPU, step);
       if (cpu.isPresent()) {
         points.add(
             new ClusterUsage.Point(
-                Instant.ofEpochSecond(step * STEP.toSeconds()),
+                Instant.ofEpochSecond(step * stepSeconds),
                 cpu.get(),
                 value(MEMORY, step).orElseThrow(),
                 value(DISK, step),
@@ -98,11 +108,11 @@ final class UsageSeries {
     return Double.isNaN(value) ? Optional.empty() : Optional.of(Math.round(value));
   }
 
-  private static long step(Instant time) {
-    return time.getEpochSecond() / STEP.toSeconds();
+  private long step(Instant time) {
+    return time.getEpochSecond() / stepSeconds;
   }
 
-  private static int index(long step) {
-    return Math.floorMod(step, STEPS);
+  private int index(long step) {
+    return Math.floorMod(step, steps);
   }
 }

@@ -38,6 +38,7 @@ class ApiRolesTest {
       viewer GET /v1/openapi.json
       viewer GET /v1/cluster
       viewer GET /v1/status
+      viewer GET /v1/watch
       viewer GET /v1/health
       viewer GET /v1/approvals
       viewer GET /v1/operations
@@ -46,6 +47,7 @@ class ApiRolesTest {
       viewer GET /v1/volumes
       viewer GET /v1/volume-status
       viewer GET /v1/usage
+      viewer GET /v1/usage/recent
       viewer GET /v1/usage/nodes/{node}
       viewer GET /v1/usage/services/{service}
       viewer GET /v1/events
@@ -56,6 +58,7 @@ class ApiRolesTest {
       viewer GET /v1/nodes
       viewer GET /v1/nodes/{node}
       viewer GET /v1/nodes/{node}/safety
+      viewer GET /v1/nodes/{node}/tasks
       viewer GET /v1/stacks
       viewer GET /v1/stacks/{stack}/tasks
       viewer GET /v1/stacks/{stack}/history

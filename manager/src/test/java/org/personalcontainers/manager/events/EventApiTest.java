@@ -157,7 +157,10 @@ class EventApiTest {
     List<FutureTask<Boolean>> streams = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       streams.add(startStream(send("GET", STREAM, "after=2")));
-      eventually("the stream is open", () -> streamedIds().size() == streams.size());
+      eventually(
+          "the stream is open",
+          () ->
+              streamedIds().size() == streams.size() && streamed.toString(UTF_8).endsWith("\n\n"));
     }
     assertEquals(429, send("GET", STREAM, "").status());
     assertTrue(startStream(concurrent).get(10, TimeUnit.SECONDS));

@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterUsage;
+import org.personalcontainers.core.api.RecentUsage;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
@@ -65,6 +67,26 @@ class UsageMonitorTest {
     assertEquals(
         new ClusterUsage.Point(START, 200, 64 << 20, Optional.empty(), Optional.empty()),
         monitor.history(WEB).points().getFirst());
+  }
+
+  @Test
+  void keepsEachMinuteOfLastHour() throws InterruptedException {
+    record(Duration.ofMinutes(0), 100);
+    record(Duration.ofMinutes(1), 200);
+    record(Duration.ofMinutes(2), 300);
+    record(Duration.ofMinutes(60), 400);
+
+    assertEquals(
+        List.of("1m=200", "2m=300", "60m=400"),
+        cpu(monitor.lastHour(Set.of(PI1)).nodes().firstEntry().getValue()));
+  }
+
+  @Test
+  void newClusterHasPointBeforeFirstPeriodicMeasurement() throws InterruptedException {
+    RecentUsage recent = JsonCodec.of(RecentUsage.class).read(get("recent").body());
+
+    assertEquals(1, recent.nodes().firstEntry().getValue().points().size());
+    assertEquals(1, fixture.usage().history(PI1).points().size());
   }
 
   @Test
