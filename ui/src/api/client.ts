@@ -1,0 +1,50 @@
+import { signal } from "@preact/signals";
+import { createParser } from "eventsource-parser";
+import createClient from "openapi-fetch";
+import type { components, paths } from "../../target/generated/schema";
+
+export type Schemas = components["schemas"];
+export type Role = Schemas["CallerIdentity"]["role"];
+
+/** The logged-in user. It is undefined until the first response, and null without a session. */
+export const user = signal<Schemas["CallerIdentity"] | null | undefined>();
+
+const ROLES: Role[] = ["viewer", "deployer", "admin"];
+export const hasRole = (role: Role) => !!user.value && ROLES.indexOf(user.value.role) >= ROLES.indexOf(role);
+
+/** An error response of the manager. */
+export class ApiFailure extends Error {
+  constructor(readonly error: Schemas["ApiError"]) {
+    super(error.message);
+  }
+}
+
+export const api = createClient<paths>({
+  // The manager refuses a cookie without this header, which a page of another origin cannot set.
+  headers: { "X-Requested-With": "fetch" },
+  async fetch(request) {
+    const response = await fetch(request).catch((cause) => {
+      if (request.signal.aborted) throw cause;
+      const unknownOutcome = request.method === "GET" ? "" : "; check whether the change was applied";
+      throw new Error(`the manager did not respond${unknownOutcome}`);
+    });
+    if (response.ok) return response;
+    const error = await response.json().catch(() => undefined);
+    if (response.status === 401) user.value = null;
+    throw error?.code ? new ApiFailure(error) : new Error(`the server returned status ${response.status}`);
+  },
+});
+
+/** Returns the body of a response. Errors have already been thrown. */
+export const data = async <T>(response: Promise<{ data?: T }>) => (await response).data as T;
+
+/** Passes each server-sent event to the listener until the stream ends. */
+export async function readEvents<T>(response: Promise<{ response: Response }>, listener: (event: T) => void) {
+  const parser = createParser({ onEvent: (event) => listener(JSON.parse(event.data)) });
+  const reader = (await response).response.body!.pipeThrough(new TextDecoderStream()).getReader();
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    parser.feed(chunk.value);
+  }
+}
+
+export const delay = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis));

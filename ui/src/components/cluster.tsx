@@ -1,0 +1,298 @@
+import { Boxes, Server } from "lucide-preact";
+import { api, data, hasRole, type Schemas } from "../api/client";
+import { samples, stacks, status } from "../api/live";
+import { refresh, useQuery } from "../api/useQuery";
+import { bytes, pcctl, percent, printable, sentence } from "../format";
+import { ActionButton } from "./actions";
+import { AppLinks, Card, Empty, Meter, Remedy, State, Table, Tag, Time, TONE_ICONS, toneOf } from "./basics";
+import { nodeMetrics, Sparkline } from "./usage";
+
+type Node = Schemas["ClusterStatus.Node"];
+type Stack = Schemas["StackList.Stack"];
+
+export const usageOf = (node: string) => status.value!.usage.find(({ name }) => name === node)?.usage;
+
+export const findingsAbout = (kind: string, name: string) =>
+  status.value!.health.findings.filter(({ subject }) => subject.kind === kind && subject.name === name);
+
+const PAGES: Record<string, (name: string) => string> = {
+  node: (name) => `/nodes/${name}`,
+  stack: (name) => `/stacks/${name}`,
+  volume: () => "/storage",
+  certificate: () => "/settings/certificates",
+};
+
+export function Subject({ subject: { kind, name } }: { subject: Schemas["EventSubject"] }) {
+  const text = printable(`${kind} ${name}`);
+  return PAGES[kind] ? <a href={PAGES[kind](encodeURIComponent(name))}>{text}</a> : <span>{text}</span>;
+}
+
+export function Findings({ findings }: { findings: Schemas["Finding"][] }) {
+  if (!findings.length) return null;
+  return (
+    <ul class="items" aria-label="Findings">
+      {findings.map(({ code, severity, subject, since, message, remedy }) => {
+        const Icon = TONE_ICONS[toneOf(severity)];
+        return (
+          <li>
+            <span class={`icon-tile ${toneOf(severity)}`} role="img" aria-label={severity}>
+              <Icon size={17} />
+            </span>
+            <div class="grow column tight">
+              <strong>{sentence(printable(message))}</strong>
+              {remedy && <Remedy text={remedy} />}
+              <small class="row">
+                <Tag>{code.toUpperCase().replaceAll("-", "_")}</Tag>
+                <Subject subject={subject} />
+                <Time value={since} />
+              </small>
+            </div>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function Operation({ operation }: { operation: Schemas["OperationList.Item"] }) {
+  const { id, description, progress, waiting } = operation;
+  return (
+    <div class="grow column tight">
+      <div class="row spread">
+        <strong>{sentence(printable(description))}</strong>
+        {operation.cancelable && (
+          <ActionButton
+            needs="admin"
+            action={() => ({
+              title: `Cancel operation ${id}`,
+              description: `This stops the operation "${description}". Its finished steps are not undone.`,
+              confirm: "Cancel operation",
+              command: () => pcctl("operation cancel", id),
+              run: () =>
+                api
+                  .POST("/v1/operations/{operation}/cancel", { params: { path: { operation: id } } })
+                  .then(() => `Canceled operation ${id}.`),
+            })}
+          >
+            Cancel
+          </ActionButton>
+        )}
+      </div>
+      <Meter
+        progress
+        name={description}
+        value={progress?.total ? percent(progress.done, progress.total) : undefined}
+      />
+      <small>
+        Operation {id} by {operation.requestedBy}: {progress?.phase ?? waiting[0]?.text ?? "starting"}
+      </small>
+    </div>
+  );
+}
+
+function Approval({ approval: { id, text, impact } }: { approval: Schemas["ApprovalList.Approval"] }) {
+  return (
+    <li>
+      <div class="grow column tight">
+        <strong>{sentence(printable(text))}</strong>
+        <small class="row">
+          <State value={impact} /> This step needs an approval.
+        </small>
+      </div>
+      <ActionButton
+        needs="admin"
+        action={() => ({
+          title: "Approve this step",
+          ...(impact === "destructive"
+            ? { loses: sentence(text), description: "This step destroys data and cannot be undone." }
+            : { description: sentence(text) }),
+          confirm: "Approve",
+          command: () => pcctl("cluster approve", id),
+          run: () =>
+            api
+              .POST("/v1/approvals/{approval}", { params: { path: { approval: id } } })
+              .then(() => "Approved."),
+        })}
+      >
+        Review
+      </ActionButton>
+    </li>
+  );
+}
+
+function JoinRequest({
+  node: { name, address, fingerprint, reason },
+}: {
+  node: Schemas["NodeList.PendingNode"];
+}) {
+  const params = { path: { node: name }, query: { fingerprint } };
+  const isMember = status.value!.nodes.some((node) => node.name === name && node.state !== "unmanaged");
+  const description = `The machine at ${address} has the key ${fingerprint}. Continue only if it is yours: it gets access to the cluster's data.`;
+  return (
+    <li>
+      <div class="grow column tight">
+        <strong>
+          {name} at {address} asks to join
+        </strong>
+        <small>{sentence(printable(reason))}</small>
+      </div>
+      <ActionButton
+        needs="admin"
+        action={() => ({
+          title: isMember ? `Replace ${name}` : `Admit ${name}`,
+          description,
+          loses: isMember
+            ? `The key of the current ${name} is revoked, and its local data is no longer used.`
+            : undefined,
+          confirm: isMember ? "Replace" : "Admit",
+          command: () => pcctl(isMember ? "node replace" : "node admit", name),
+          run: () =>
+            api
+              .POST(isMember ? "/v1/nodes/{node}/replace" : "/v1/nodes/{node}/admit", { params })
+              .then(() => `${name} is joining the cluster.`),
+        })}
+      >
+        {isMember ? "Replace" : "Admit"}
+      </ActionButton>
+    </li>
+  );
+}
+
+/** The approvals, join requests and manual actions that wait for the user. */
+export function PendingDecisions() {
+  const approvals = useQuery(() => data(api.GET("/v1/approvals")), refresh.onStatus).value?.approvals ?? [];
+  const joining = useQuery(() => data(api.GET("/v1/nodes")), refresh.onStatus).value?.pending ?? [];
+  const pending = approvals.filter(({ state }) => state === "pending");
+  const manual = status.value!.waiting.filter(({ kind }) => kind === "manual-action");
+  if (!pending.length && !joining.length && !manual.length) return null;
+  return (
+    <Card title={hasRole("admin") ? "Waiting for you" : "Waiting for an admin"}>
+      <ul class="items">
+        {pending.map((approval) => (
+          <Approval approval={approval} />
+        ))}
+        {joining.map((node) => (
+          <JoinRequest node={node} />
+        ))}
+        {manual.map(({ subject, text }) => (
+          <li>
+            <div class="grow column tight">
+              <strong>{sentence(printable(subject))}</strong>
+              <Remedy text={text} />
+            </div>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}
+
+export const NodeState = ({ node }: { node: Node }) => (
+  <span class="row">
+    {node.availability && node.availability !== "active" && <State value={node.availability} />}
+    <State value={node.state} />
+  </span>
+);
+
+function NodeCard({ node, history = [] }: { node: Node; history?: Schemas["ClusterUsage.Point"][] }) {
+  const usage = usageOf(node.name);
+  const points = [...history, ...(samples.value.get(node.name) ?? [])];
+  return (
+    <article class={`card node ${node.state}`} aria-label={node.name}>
+      <header>
+        <span class="icon-tile neutral">
+          <Server size={17} />
+        </span>
+        <div class="grow">
+          <h3>
+            <a href={`/nodes/${node.name}`}>{node.name}</a>
+          </h3>
+          <small>
+            {[node.address, node.name === status.value!.leader ? "leader" : node.role]
+              .filter(Boolean)
+              .join(" · ")}
+          </small>
+        </div>
+        <NodeState node={node} />
+      </header>
+      {usage ? (
+        <div class="metrics">
+          {nodeMetrics(usage)
+            .filter(({ read }) => read(usage) !== undefined)
+            .map(({ name, read, format, max = 1 }) => (
+              <div title={`${format(read(usage)!)} of ${format(max)}`}>
+                <small>{name}</small>
+                <Sparkline values={points.flatMap((point) => read(point) ?? [])} max={max} />
+                <strong>{format === bytes ? `${percent(read(usage)!, max)}%` : format(read(usage)!)}</strong>
+              </div>
+            ))}
+        </div>
+      ) : (
+        <p class="muted">{sentence(printable(node.note || "no usage data"))}</p>
+      )}
+      {node.activities.map(({ text }) => (
+        <small>{sentence(text)}…</small>
+      ))}
+    </article>
+  );
+}
+
+export function NodeCards() {
+  const recent = useQuery(() => data(api.GET("/v1/usage/recent")), refresh.onChange).value;
+  return (
+    <div class="grid nodes">
+      {status.value!.nodes.map((node) => (
+        <NodeCard key={node.name} node={node} history={recent?.nodes[node.name]?.points} />
+      ))}
+    </div>
+  );
+}
+
+export const sum = (values: number[]) => values.reduce((total, value) => total + value, 0);
+
+export const imageUpdatesOf = (stack: string) =>
+  stacks.value!.updates.filter((update) => update.stack === stack);
+
+export const isApp = (stack: Stack) => !!stack.source?.file.startsWith("app ");
+
+export const StackTable = ({ rows }: { rows: Stack[] }) => (
+  <Table
+    rows={rows}
+    columns={{
+      Name: (stack) => (
+        <span class="row">
+          <a class="name" href={`/stacks/${encodeURIComponent(stack.name)}`}>
+            {printable(stack.name)}
+          </a>
+          {isApp(stack) && <Tag>app</Tag>}
+          {imageUpdatesOf(stack.name).some(({ available }) => available) && <Tag>update available</Tag>}
+        </span>
+      ),
+      Status: ({ state, note }) => (
+        <>
+          <State value={state} />
+          {note && <small>{printable(note)}</small>}
+        </>
+      ),
+      Tasks: ({ services }) =>
+        `${sum(services.map((s) => s.running))}/${sum(services.map((s) => s.desired))}`,
+      Links: ({ urls }) => (urls.length ? <AppLinks urls={urls} /> : "–"),
+      Deployed: ({ source }) =>
+        source && (
+          <span class="muted">
+            <Time value={source.at} /> by {source.by}
+          </span>
+        ),
+    }}
+    empty={
+      <Empty icon={Boxes} title="Nothing is deployed yet">
+        <p>Start with the core stack, which serves your apps over HTTPS.</p>
+        {hasRole("deployer") && (
+          <a class="button primary" href="/deploy/catalogue/core">
+            Deploy the core stack
+          </a>
+        )}
+      </Empty>
+    }
+  />
+);

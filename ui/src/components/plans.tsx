@@ -1,0 +1,159 @@
+import { hasRole, type Schemas } from "../api/client";
+import { stacks } from "../api/live";
+import { percent, printable, sentence, withoutDigest } from "../format";
+import type { Action } from "./actions";
+import { AppLinks, Copyable, Diff, Meter, Notice, State, Table } from "./basics";
+import type { Values } from "./fields";
+
+type StackResult = Schemas["DeployStackResult"];
+type SpecResult = Schemas["ApplySpecResult"];
+
+export function SpecPlan({ result: { outcome, diff, plan } }: { result: SpecResult }) {
+  if (outcome === "unchanged") return <Notice tone="info" title="Nothing changes." />;
+  return (
+    <>
+      {diff && <Diff text={diff} />}
+      <Table
+        rows={plan.steps}
+        columns={{
+          Node: (step) => <span class="nowrap">{step.node ?? "cluster"}</span>,
+          Step: (step) => printable(step.text),
+          Impact: (step) => <State value={step.impact} />,
+        }}
+        empty={<p class="muted">No step is needed on the nodes.</p>}
+      />
+      {plan.waiting.map((wait) => (
+        <Notice tone="info" title={printable(`${wait.subject}: ${wait.text}`)} />
+      ))}
+    </>
+  );
+}
+
+function fieldDiff({ field, kind, before, after, masked }: Schemas["ServiceFieldChange"]): string {
+  const line = (sign: string, value?: string) => `${sign} ${field}: ${masked ? "(hidden)" : (value ?? "")}\n`;
+  return (kind === "add" ? "" : line("-", before)) + (kind === "remove" ? "" : line("+", after));
+}
+
+function StackPlan({ result }: { result: StackResult }) {
+  return (
+    <>
+      {!result.services.length && <Notice tone="info" title="No service changes." />}
+      {result.services.map((service) => (
+        <div class="column tight">
+          <div class="row">
+            <State value={service.kind} />
+            <strong>{service.name}</strong>
+          </div>
+          {service.fields.length > 0 && <Diff text={service.fields.map(fieldDiff).join("")} />}
+        </div>
+      ))}
+      {result.notices.map((notice) => (
+        <Notice tone="warning" title={sentence(printable(notice))} />
+      ))}
+      {result.diff && (
+        <details>
+          <summary>Changes to the compose file</summary>
+          <Diff text={result.diff} />
+        </details>
+      )}
+    </>
+  );
+}
+
+export const Passwords = ({ passwords }: { passwords: Record<string, string> }) => (
+  <>
+    {Object.entries(passwords).map(([name, password]) => (
+      <div class="column tight">
+        <strong>{name}</strong>
+        <Copyable text={password} name={name} />
+      </div>
+    ))}
+  </>
+);
+
+export const HealthProblems = ({ problems }: { problems: Schemas["HealthGate.Problem"][] }) => (
+  <>
+    {problems.map(({ service, message }) => (
+      <p class="prose">{printable(service ? `${service}: ${message}` : message)}</p>
+    ))}
+  </>
+);
+
+/** Follows a deployment until the leader reports the result of its health check. */
+function DeployProgress({ result }: { result: StackResult }) {
+  const stack = stacks.value?.stacks.find(({ name }) => name === result.stack);
+  const gate = stack?.health;
+  const rollback = gate?.rollback?.content === result.content ? gate.rollback : undefined;
+  const isCurrent = stack?.source?.content === result.content;
+  const failed = isCurrent && (gate?.status === "failed" || stack.state === "rolled-back");
+  const done =
+    isCurrent && gate?.status !== "pending" && ["running", "completed", "modified"].includes(stack.state);
+  return (
+    <>
+      {rollback ? (
+        <Notice tone="bad" title={`The update failed and was rolled back to revision ${rollback.to}.`}>
+          <HealthProblems problems={rollback.problems} />
+        </Notice>
+      ) : failed || done ? (
+        <Notice
+          tone={failed ? "bad" : "good"}
+          title={`${result.stack} ${failed ? "failed to start" : "is running"}.`}
+        >
+          <HealthProblems problems={gate?.problems ?? []} />
+        </Notice>
+      ) : (
+        <Notice tone="info" title={`Deploying ${result.stack}…`}>
+          <p>The cluster continues if you close this dialog.</p>
+        </Notice>
+      )}
+      {stack?.services.map((service) => (
+        <div class="column tight">
+          <div class="row spread">
+            <span>
+              <strong>{service.name}</strong> <span class="muted">{withoutDigest(service.image)}</span>
+            </span>
+            <span class="row">
+              {service.running}/{service.desired} <State value={service.state} />
+            </span>
+          </div>
+          <Meter
+            progress
+            name={`Tasks of ${service.name}`}
+            value={done || failed || rollback ? percent(service.running, service.desired) : undefined}
+          />
+          {service.note && <small>{printable(service.note)}</small>}
+        </div>
+      ))}
+      <Passwords passwords={result.passwords ?? {}} />
+      <div class="row wide">
+        {done && <AppLinks urls={stack.urls} />}
+        <a href={`/stacks/${result.stack}`}>Show stack</a>
+        {hasRole("deployer") && <a href={`/stacks/${result.stack}/logs`}>Show logs</a>}
+      </div>
+    </>
+  );
+}
+
+type Change<T> = (query: { dry_run: boolean }, values: Values) => Promise<{ data?: T }>;
+
+/** The steps of an action that changes a stack. With a message, the dialog does not follow the deployment. */
+export function stackChange(send: Change<StackResult>, message?: string): Pick<Action, "preview" | "run"> {
+  return {
+    preview: async (values) => <StackPlan result={(await send({ dry_run: true }, values)).data!} />,
+    run: async (values) => {
+      const result = (await send({ dry_run: false }, values)).data!;
+      return message ?? <DeployProgress result={result} />;
+    },
+  };
+}
+
+/** The steps of an action that changes cluster.yml. */
+export function specChange(send: Change<SpecResult>): Pick<Action, "preview" | "run"> {
+  return {
+    preview: async (values) => <SpecPlan result={(await send({ dry_run: true }, values)).data!} />,
+    run: async (values) => {
+      const { outcome, revision } = (await send({ dry_run: false }, values)).data!;
+      return outcome === "unchanged" ? "Nothing changed." : `Applied revision ${revision} of cluster.yml.`;
+    },
+  };
+}

@@ -1,0 +1,112 @@
+import { Rocket } from "lucide-preact";
+import { api, data, hasRole } from "../api/client";
+import { isReadOnly, stacks, status } from "../api/live";
+import { refresh, useQuery } from "../api/useQuery";
+import { Card, Page, TONE_ICONS, toneOf } from "../components/basics";
+import { Findings, NodeCards, Operation, PendingDecisions, StackTable, sum } from "../components/cluster";
+import { bytes, label, plural } from "../format";
+
+const MAX_STACKS = 12;
+const SETTLED = ["running", "completed", "modified", "stopped", "unmanaged"];
+
+function Figure({ name, value, note, href }: { name: string; value: string; note: string; href: string }) {
+  return (
+    <a href={href}>
+      <small>{name}</small>
+      <strong>{value}</strong>
+      <small>{note}</small>
+    </a>
+  );
+}
+
+function Health() {
+  const { health, nodes, managers, leader, state, revision } = status.value!;
+  const volumes = useQuery(() => data(api.GET("/v1/volume-status")), refresh.onStatus).value?.volumes;
+  const bricks = volumes?.flatMap(({ volume }) => volume.bricks) ?? [];
+  const free = volumes?.flatMap(({ capacity }) => capacity?.availableBytes ?? []) ?? [];
+  const services = stacks.value!.stacks.flatMap((stack) => stack.services);
+  const count = <T extends { state: string }>(items: T[], ...states: string[]) =>
+    `${items.filter(({ state }) => states.includes(state)).length}/${items.length}`;
+  // An old verdict must not claim that the cluster is healthy now.
+  const verdict = isReadOnly.value && health.health === "healthy" ? "unknown" : health.health;
+  const Icon = TONE_ICONS[toneOf(verdict)];
+  return (
+    <section class="card health" aria-label="Health">
+      <div class="summary">
+        <div class={`verdict ${toneOf(verdict)}`} role="status">
+          <span class={`icon-tile ${toneOf(verdict)}`}>
+            <Icon size={26} />
+          </span>
+          <div>
+            <h2>{label(verdict)}</h2>
+            <small>
+              {plural(health.findings.length, "finding")} · {label(state)} · revision {revision}
+            </small>
+          </div>
+        </div>
+        <div class="figures">
+          <Figure name="Nodes" value={count(nodes, "ready")} note="ready" href="/nodes" />
+          <Figure
+            name="Quorum"
+            value={count(managers, "leader", "reachable")}
+            note={leader ? `leader ${leader}` : "no leader"}
+            href="/nodes"
+          />
+          <Figure
+            name="Tasks"
+            value={`${sum(services.map((s) => s.running))}/${sum(services.map((s) => s.desired))}`}
+            note={plural(services.length, "service")}
+            href="/stacks"
+          />
+          <Figure
+            name="Bricks"
+            value={bricks.length ? count(bricks, "online", "created") : "–"}
+            note={free.length ? `${bytes(Math.min(...free))} free` : "capacity unknown"}
+            href="/storage"
+          />
+        </div>
+      </div>
+      <Findings findings={health.findings} />
+    </section>
+  );
+}
+
+export const DeployLink = () =>
+  hasRole("deployer") ? (
+    <a class="button primary" href="/deploy">
+      <Rocket size={15} />
+      New deployment
+    </a>
+  ) : null;
+
+export function OverviewPage() {
+  const operations = status.value!.operations?.filter(({ state }) => state === "running") ?? [];
+  const all = stacks.value!.stacks.toSorted(
+    (a, b) => +SETTLED.includes(a.state) - +SETTLED.includes(b.state),
+  );
+  return (
+    <Page title="Overview" actions={<DeployLink />}>
+      <Health />
+      <PendingDecisions />
+      {operations.length > 0 && (
+        <Card title="Running operations">
+          <ul class="items">
+            {operations.map((operation) => (
+              <li>
+                <Operation operation={operation} />
+              </li>
+            ))}
+          </ul>
+        </Card>
+      )}
+      <h2 class="visually-hidden">Nodes</h2>
+      <NodeCards />
+      <Card
+        title="Stacks and apps"
+        actions={all.length > MAX_STACKS && <a href="/stacks">Show all {all.length}</a>}
+      >
+        <StackTable rows={all.slice(0, MAX_STACKS)} />
+      </Card>
+    </Page>
+  );
+}

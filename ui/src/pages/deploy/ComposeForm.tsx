@@ -1,0 +1,67 @@
+import { useState } from "preact/hooks";
+import { api, type Schemas } from "../../api/client";
+import type { Action } from "../../components/actions";
+import { Fields, type Field, type Values } from "../../components/fields";
+import { stackChange } from "../../components/plans";
+import { useDraft, whenApplied, YamlForm } from "../../components/YamlForm";
+import { keyValues, pcctl } from "../../format";
+
+const TEMPLATE = `services:
+  web:
+    image: nginx:1.29
+    networks: [proxy_traefik]
+    deploy:
+      labels:
+        traefik.enable: "true"
+        traefik.http.routers.web.rule: Host(\`www.example.org\`)
+        traefik.http.services.web.loadbalancer.server.port: "80"
+networks:
+  proxy_traefik:
+    external: true
+`;
+
+const NAME: Field = { name: "name", label: "Stack name", required: true, placeholder: "blog" };
+
+/** Creates a stack, or changes the compose file of a deployed one. */
+export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }) {
+  const [values, setValues] = useState<Values>({});
+  const stack = deployed?.name ?? values.name ?? "";
+  const { text, revision, modified, edit, discard } = useDraft(`stack/${deployed?.name ?? ""}`, {
+    text: deployed?.text ?? TEMPLATE,
+    revision: deployed?.revision.number ?? 0,
+  });
+  const variables: Field = {
+    name: "variables",
+    label: "Variables",
+    type: "textarea",
+    hint: `One NAME=VALUE on each line, for \${NAME} in the file.${deployed ? " Variables that you omit keep their values." : ""}`,
+  };
+  const deploy: Action = {
+    title: `Deploy ${stack}`,
+    confirm: "Deploy",
+    command: () => pcctl("stack deploy compose.yml --name", stack, values.variables && "--env-file=.env"),
+    // The file is validated before the user has entered a name.
+    ...stackChange(async (query) =>
+      api.POST("/v1/stacks/{stack}/compose", {
+        params: { path: { stack: stack || "unnamed" }, query },
+        body: { text, values: keyValues(values.variables), baseRevision: revision || undefined },
+      }),
+    ),
+  };
+  return (
+    <YamlForm
+      name="Compose file"
+      {...{ text, modified }}
+      inputs={JSON.stringify(values)}
+      onChange={edit}
+      onDiscard={discard}
+      action={whenApplied(deploy, discard)}
+    >
+      {!deployed && <Fields fields={[NAME]} values={values} onChange={setValues} />}
+      <details>
+        <summary>Set variables</summary>
+        <Fields fields={[variables]} values={values} onChange={setValues} />
+      </details>
+    </YamlForm>
+  );
+}

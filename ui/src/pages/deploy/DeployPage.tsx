@@ -1,0 +1,36 @@
+import { Lock } from "lucide-preact";
+import { hasRole } from "../../api/client";
+import { Card, Empty, Page, Tabs } from "../../components/basics";
+import { AppForm } from "./AppForm";
+import { CatalogueEntry, CatalogueList } from "./catalogue";
+import { ComposeForm } from "./ComposeForm";
+
+const TABS = { image: "Image", compose: "Compose file", catalogue: "Catalogue" };
+
+export function DeployPage({ tab = "image", entry }: { tab?: string; entry?: string }) {
+  if (!hasRole("deployer")) {
+    return (
+      <Page title="Deploy">
+        <Empty icon={Lock} title="This page requires the deployer role" />
+      </Page>
+    );
+  }
+  return (
+    <Page title="Deploy">
+      <Tabs base="/deploy" tabs={TABS} current={tab} />
+      {tab === "catalogue" ? (
+        entry ? (
+          <CatalogueEntry key={entry} stack={entry} />
+        ) : (
+          <CatalogueList />
+        )
+      ) : tab === "compose" ? (
+        <Card>
+          <ComposeForm />
+        </Card>
+      ) : (
+        <AppForm />
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,219 @@
+import { KeyRound, Plus } from "lucide-preact";
+import { api, data, hasRole, user, type Role, type Schemas } from "../../api/client";
+import { refresh, useQuery } from "../../api/useQuery";
+import { ActionButton, type Action } from "../../components/actions";
+import { Card, Copyable, Empty, Loaded, Notice, Properties, Table, Tag, Time } from "../../components/basics";
+import { optionsOf, type Field } from "../../components/fields";
+import { pcctl } from "../../format";
+
+const ROLES: Role[] = ["viewer", "deployer", "admin"];
+
+const roleField = (initial?: Role): Field => ({
+  name: "role",
+  label: "Role",
+  options: optionsOf(ROLES.filter(hasRole)),
+  initial,
+  hint: "A viewer reads the status. A deployer also changes stacks and reads logs. An admin can do everything.",
+});
+
+const addUser = (): Action => ({
+  title: "Add a user",
+  confirm: "Add",
+  fields: [{ name: "name", label: "Name", required: true }, roleField()],
+  command: ({ name, role }) => pcctl("user add", name || "NAME", "--role", role),
+  async run({ name = "", role }) {
+    await api.POST("/v1/users/{user}", {
+      params: { path: { user: name } },
+      body: { role: role as Role, purpose: "api" },
+    });
+    return `Added ${name}. To let the user log in, set a password or create a login link.`;
+  },
+});
+
+const createLink = (name: string): Action => ({
+  title: `Create a login link for ${name}`,
+  description: `Anyone who has the link can log in as ${name} once, within ten minutes.`,
+  confirm: "Create",
+  command: () => pcctl("ui --user", name),
+  async run() {
+    const { code } = await data(api.POST("/v1/login-links", { body: { user: name } }));
+    return <Copyable text={`${location.origin}/login#code=${code}`} name="the login link" />;
+  },
+});
+
+function setPassword(name: string): Action {
+  const isOwn = name === user.value!.name;
+  const current: Field = {
+    name: "current",
+    label: "Current password",
+    type: "password",
+    required: true,
+    autocomplete: "current-password",
+  };
+  return {
+    title: `Set the password of ${name}`,
+    description: isOwn
+      ? "This ends your sessions. Log in again with the new password."
+      : "This ends the user's sessions.",
+    confirm: "Set password",
+    fields: [
+      ...(isOwn && user.value!.currentPasswordRequired ? [current] : []),
+      { name: "password", label: "New password", type: "password", required: true },
+      { name: "repeated", label: "Repeat the new password", type: "password", required: true },
+    ],
+    command: () => pcctl("user passwd", name),
+    async run({ current: currentPassword, password = "", repeated }) {
+      if (password !== repeated) throw new Error("the two passwords differ");
+      await api.PUT("/v1/users/{user}/password", {
+        params: { path: { user: name } },
+        body: { password, currentPassword },
+      });
+      return `Set the password of ${name}.`;
+    },
+  };
+}
+
+const changeRole = ({ name, role: initial }: Schemas["UserList.User"]): Action => ({
+  title: `Change the role of ${name}`,
+  confirm: "Change",
+  fields: [roleField(initial)],
+  command: ({ role }) => pcctl("user update", name, "--role", role),
+  run: ({ role }) =>
+    api
+      .PUT("/v1/users/{user}/role", { params: { path: { user: name } }, body: { role: role as Role } })
+      .then(() => `${name} has the ${role} role.`),
+});
+
+const removeUser = (name: string): Action => ({
+  title: `Remove ${name}`,
+  loses: "The user's password, certificates, tokens and sessions stop working at once.",
+  confirm: "Remove",
+  command: () => pcctl("user rm", name),
+  run: () =>
+    api.DELETE("/v1/users/{user}", { params: { path: { user: name } } }).then(() => `Removed ${name}.`),
+});
+
+const createToken = (): Action => ({
+  title: "Create a token",
+  confirm: "Create",
+  fields: [
+    roleField(),
+    { name: "days", label: "Lifetime in days", type: "number", initial: "90", required: true },
+  ],
+  command: ({ role, days }) =>
+    pcctl("token create --user", user.value?.name, "--role", role, "--expires", `${days}d`),
+  async run({ role, days }) {
+    const { secret } = await data(
+      api.POST("/v1/tokens", { body: { role: role as Role, ttlSeconds: Number(days) * 86400 } }),
+    );
+    return (
+      <>
+        <Notice tone="good" title="Copy the token now. It is not shown again." />
+        <Copyable text={secret} name="the token" />
+      </>
+    );
+  },
+});
+
+const removeToken = ({ id, user: owner }: Schemas["TokenList.Token"]): Action => ({
+  title: `Remove token ${id}`,
+  loses: `Clients of ${owner} that use this token, or one that was created with it, lose access at once.`,
+  confirm: "Remove",
+  command: () => pcctl("token rm", id),
+  run: () =>
+    api.DELETE("/v1/tokens/{token}", { params: { path: { token: id } } }).then(() => `Removed token ${id}.`),
+});
+
+function Users() {
+  const list = useQuery(() => data(api.GET("/v1/users")), refresh.onEvent);
+  return (
+    <Card
+      title="Users"
+      actions={
+        <ActionButton needs="admin" icon={Plus} action={addUser}>
+          Add a user
+        </ActionButton>
+      }
+    >
+      <Loaded query={list}>
+        {({ users }) => (
+          <Table
+            rows={users}
+            columns={{
+              Name: ({ name }) => <span class="name">{name}</span>,
+              Role: ({ role }) => <Tag>{role ?? "unreadable"}</Tag>,
+              Password: ({ hasPassword }) => (hasPassword ? "Set" : "None"),
+              Certificates: ({ certificates }) => certificates,
+              Actions: (row) =>
+                row.name !== user.value?.name &&
+                Object.entries({
+                  "Login link": () => createLink(row.name),
+                  Password: () => setPassword(row.name),
+                  Role: () => changeRole(row),
+                  Remove: () => removeUser(row.name),
+                }).map(([name, action]) => (
+                  <ActionButton needs="admin" aria-label={`${name}: ${row.name}`} action={action}>
+                    {name}
+                  </ActionButton>
+                )),
+            }}
+          />
+        )}
+      </Loaded>
+    </Card>
+  );
+}
+
+export function UsersTab() {
+  const tokens = useQuery(() => data(api.GET("/v1/tokens")), refresh.onEvent);
+  const me = user.value;
+  if (!me) return null;
+  return (
+    <>
+      <Card
+        title="Your account"
+        actions={
+          <ActionButton needs="viewer" action={() => setPassword(me.name)}>
+            Set password
+          </ActionButton>
+        }
+      >
+        <Properties values={{ Name: me.name, Role: me.role, Password: me.hasPassword ? "Set" : "None" }} />
+      </Card>
+      {hasRole("admin") && <Users />}
+      <Card
+        title="Tokens and sessions"
+        actions={
+          <ActionButton needs="viewer" icon={Plus} action={createToken}>
+            Create a token
+          </ActionButton>
+        }
+      >
+        <Loaded query={tokens}>
+          {(value) => (
+            <Table
+              rows={value.tokens}
+              columns={{
+                ID: ({ id }) => <code>{id}</code>,
+                User: (token) => token.user,
+                Role: ({ role }) => <Tag>{role}</Tag>,
+                Kind: ({ kind }) => (kind === "api" ? "API token" : kind),
+                Expires: ({ expiresAt }) => <Time value={expiresAt} />,
+                Actions: (token) => (
+                  <ActionButton
+                    needs="viewer"
+                    aria-label={`Remove ${token.id}`}
+                    action={() => removeToken(token)}
+                  >
+                    Remove
+                  </ActionButton>
+                ),
+              }}
+              empty={<Empty icon={KeyRound} title="No tokens" />}
+            />
+          )}
+        </Loaded>
+      </Card>
+    </>
+  );
+}
