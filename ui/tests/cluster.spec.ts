@@ -1,0 +1,334 @@
+import { expect, type Page } from "@playwright/test";
+import { checkScreen, clusterStatus, lab, logIn, loginLink, on, setting, test, visit } from "./lab";
+
+// The tests run in order on one cluster. Later tests use the app that the second one deploys.
+const APP = "blog";
+const PASSWORD = "correct horse battery";
+const MARKUP = "<img/src=x/onerror=alert(1)>";
+const SLOW = { timeout: 180_000 };
+
+const dialog = (page: Page) => page.getByRole("dialog");
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const press = (page: Page, name: string) => dialog(page).getByRole("button", { name, exact: true }).click();
+const link = (page: Page, name: string) => page.getByRole("link", { name, exact: true });
+const health = (page: Page) => page.getByRole("region", { name: "Health" });
+
+async function deploy(page: Page, confirm: string, stack = APP) {
+  await press(page, confirm);
+  await expect(dialog(page)).toContainText(`${stack} is running.`, SLOW);
+}
+
+async function scale(page: Page, replicas: number) {
+  await button(page, "Scale app").click();
+  await dialog(page).getByLabel("Replicas").fill(String(replicas));
+  await expect(dialog(page)).toContainText(`pcctl stack scale ${APP} app=${replicas}`);
+  await press(page, "Show plan");
+  await deploy(page, "Scale");
+  await press(page, "Close");
+  await expect(page.getByRole("cell", { name: `${replicas}/${replicas}` })).toBeVisible();
+}
+
+async function append(page: Page, editor: string, text: string) {
+  await page.getByRole("textbox", { name: editor }).click();
+  await page.keyboard.press("Control+End");
+  await page.keyboard.insertText(text);
+}
+
+function managers() {
+  const { leader, nodes } = clusterStatus();
+  const [first, second] = nodes.map(({ name }) => name).filter((name) => name !== leader);
+  return { leader: leader!, first: first!, second: second! };
+}
+
+test("logs in once with a link, and then with a password", async ({ page, context }) => {
+  const url = loginLink("pi1");
+  await page.goto(url);
+  await link(page, "Settings").click();
+  expect(await context.cookies()).toMatchObject([{ secure: true, httpOnly: true, sameSite: "Strict" }]);
+
+  await link(page, "Users and tokens").click();
+  await button(page, "Add a user").click();
+  await dialog(page).getByLabel("Name").fill("vera");
+  await press(page, "Add");
+  await button(page, "Password: vera").click();
+  await dialog(page).getByLabel("New password", { exact: true }).fill(PASSWORD);
+  await dialog(page).getByLabel("Repeat").fill(PASSWORD);
+  await press(page, "Set password");
+  await expect(page.getByText("Set the password of vera.")).toBeVisible();
+  await checkScreen(page, "users");
+
+  await button(page, "Log out").click();
+  await expect(button(page, "Log in")).toBeVisible();
+  await page.goto(url);
+  await expect(page.getByRole("alert")).toContainText("link");
+  await page.getByLabel("User name").fill("vera");
+  await page.getByLabel("Password").fill("wrong");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("alert")).toContainText("Wrong user name or password");
+  await checkScreen(page, "login");
+  await page.getByLabel("Password").fill(PASSWORD);
+  await page.keyboard.press("Enter");
+  await expect(health(page)).toBeVisible();
+});
+
+test("deploys an app and opens it", async ({ page }) => {
+  await logIn(page);
+  await link(page, "Deploy").click();
+  await page.getByLabel("Image").fill(setting("PC_IMAGE"));
+  await page.getByLabel("Domain", { exact: true }).fill(setting("PC_DOMAIN"));
+  await page.getByLabel("Name", { exact: true }).fill(APP);
+  await page.getByLabel("Container port").fill("9898");
+  await checkScreen(page, "deploy");
+  await button(page, "Show plan").click();
+  await expect(dialog(page)).toContainText("Create");
+  await checkScreen(page, "plan");
+  expect(on("pi1", "pcctl", "app", "ls")).not.toContain(APP);
+  await deploy(page, "Deploy");
+  await checkScreen(page, "progress");
+
+  const popup = page.waitForEvent("popup");
+  await dialog(page)
+    .getByRole("link", { name: setting("PC_DOMAIN") })
+    .click();
+  await expect(await popup).toHaveTitle(/podinfo/i);
+});
+
+test("runs a command in a terminal, and shows its markup and ANSI escapes in the live logs as text", async ({
+  page,
+  context,
+}) => {
+  await logIn(page);
+  await visit(page, `/stacks/${APP}/logs`);
+  await expect(page.getByRole("log")).toContainText("Starting podinfo");
+  await checkScreen(page, "logs");
+
+  const shell = await context.newPage();
+  await shell.goto(page.url().replace("logs", "terminal"));
+  await button(shell, "Connect").click();
+  await expect(shell.locator(".xterm-rows")).toContainText("$");
+  await shell.keyboard.type(`printf '${MARKUP} \\033[31mred\\n' > /proc/1/fd/1; echo $((6 * 7))-done\n`);
+  await expect(shell.locator(".xterm-rows")).toContainText("42-done");
+  await checkScreen(shell, "terminal");
+  await shell.keyboard.type("exit 3\n");
+  await expect(shell.locator(".xterm-rows")).toContainText("exited with code 3");
+
+  await expect(page.getByRole("log")).toContainText(`${MARKUP} \\x1b[31mred`);
+  await page.getByLabel("Search the logs").fill("ONERROR");
+  await expect(page.getByRole("log").locator("mark")).toHaveText(["onerror"]);
+  await expect(page.getByRole("log")).not.toContainText("Starting podinfo");
+});
+
+test("scales an app and rolls it back", async ({ page }) => {
+  await logIn(page);
+  await link(page, APP).click();
+  await scale(page, 3);
+  await checkScreen(page, "stack");
+
+  await link(page, "History").click();
+  await button(page, "Changes in revision 2").click();
+  await expect(dialog(page)).toContainText("replicas=3");
+  await page.keyboard.press("Escape");
+  await checkScreen(page, "history");
+  await button(page, "Roll back to revision 1").click();
+  await deploy(page, "Roll back");
+  await expect.poll(() => on("pi1", "docker", "service", "ls", "--filter", `name=${APP}`)).toContain("1/1");
+});
+
+test("deploys a compose file after an error at its line, and edits it", async ({ page }) => {
+  await logIn(page);
+  await visit(page, "/deploy/compose");
+  const file = `services:\n  web:\n    image: ${setting("PC_IMAGE")}\n    volumes: [data:/data]\nvolumes:\n  data: {}\n`;
+  await page.getByLabel("Stack name").fill("wiki");
+  await page.getByRole("textbox", { name: "Compose file" }).fill(file.replace("image", "imagee"));
+  await expect(page.getByRole("alert")).toContainText("Line 3");
+  await checkScreen(page, "compose");
+  await page.getByRole("textbox", { name: "Compose file" }).fill(file);
+  await button(page, "Show plan").click();
+  await deploy(page, "Deploy", "wiki");
+
+  await link(page, "Show stack").click();
+  await link(page, "Compose file").click();
+  await page
+    .getByRole("textbox", { name: "Compose file" })
+    .fill(file.replace("    volumes", "    environment: {A: b}\n    volumes"));
+  await button(page, "Show plan").click();
+  await expect(dialog(page)).toContainText("Update");
+  await deploy(page, "Deploy", "wiki");
+});
+
+test("plans a catalogue stack from its generated form", async ({ page }) => {
+  await logIn(page);
+  await visit(page, "/deploy/catalogue");
+  await checkScreen(page, "catalogue");
+  await page.getByRole("link", { name: /^core/ }).click();
+  await page.getByLabel("DOMAIN", { exact: true }).fill("home.lab.test");
+  await page.getByLabel("DASHBOARD_AUTH").fill(`me:${PASSWORD}`);
+  await checkScreen(page, "catalogue-form");
+  await button(page, "Show plan").click();
+  await expect(dialog(page)).toContainText("admin.home.lab.test");
+  await expect(dialog(page)).not.toContainText(PASSWORD);
+});
+
+test("edits cluster.yml with an error and then without", async ({ page }) => {
+  await logIn(page);
+  await link(page, "Settings").click();
+  await append(page, "cluster.yml", "\nnetwroks: {}\n");
+  await expect(page.getByRole("alert")).toContainText(/Line \d+: .*netwroks/);
+  await expect(page.locator(".cm-lintRange-error")).toContainText("netwroks");
+  await checkScreen(page, "settings");
+
+  await button(page, "Discard changes").click();
+  await append(page, "cluster.yml", "\n# Edited in a browser.\n");
+  await button(page, "Show plan").click();
+  await expect(dialog(page)).toContainText("Edited in a browser");
+  await press(page, "Apply");
+  await expect(page.getByText(/Applied revision/)).toBeVisible();
+  expect(on("pi1", "pcctl", "cluster", "history")).toContain("admin");
+  await expect(button(page, "Discard changes")).toHaveCount(0);
+});
+
+test("labels, checks, drains and activates a node", async ({ page }) => {
+  await logIn(page);
+  await link(page, "pi2").click();
+  await button(page, "Edit labels").click();
+  await dialog(page).getByLabel("Labels").fill(`note=${MARKUP}`);
+  await press(page, "Show plan");
+  await press(page, "Apply");
+  await expect(page.locator(".tag")).toHaveText([`note=${MARKUP}`]);
+
+  await button(page, "Safe to unplug?").click();
+  await expect(dialog(page)).toContainText("You can power off pi2 now");
+  await press(page, "Close");
+  for (const verb of ["Drain", "Activate"]) {
+    await button(page, verb).click();
+    await press(page, verb);
+  }
+  await expect(button(page, "Drain")).toBeVisible();
+  await expect(page.getByRole("cell", { name: "traefik", exact: true })).toBeVisible();
+  await checkScreen(page, "node");
+});
+
+test("stores and removes a secret", async ({ page }) => {
+  await logIn(page);
+  await visit(page, "/settings/secrets");
+  await button(page, "Add a secret").click();
+  await dialog(page).getByLabel("Name").fill("api_key");
+  await dialog(page).getByLabel("Value").fill(PASSWORD);
+  await press(page, "Show plan");
+  await press(page, "Save");
+  await button(page, "Remove api_key").click();
+  await expect(dialog(page)).toContainText("cannot be restored");
+  await checkScreen(page, "remove-secret");
+  await press(page, "Remove");
+  await expect(page.getByText("No secrets")).toBeVisible();
+});
+
+test("shows the other screens", async ({ page }) => {
+  await logIn(page);
+  await expect(health(page)).toContainText("Healthy", SLOW);
+  for (const path of [
+    "nodes",
+    "stacks",
+    "storage",
+    "settings/certificates",
+    "settings/registries",
+    "settings/events",
+    "",
+  ]) {
+    await visit(page, `/${path}`);
+    await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+    await checkScreen(page, path.replace("settings/", "") || "overview");
+  }
+});
+
+test("lets a viewer change nothing", async ({ page }) => {
+  await logIn(page, "pi1", "--user", "vera");
+  for (const path of [
+    "/",
+    "/nodes/pi1",
+    `/stacks/${APP}`,
+    `/stacks/${APP}/history`,
+    `/stacks/${APP}/terminal`,
+    "/deploy",
+    "/storage",
+    "/settings",
+    "/settings/certificates",
+    "/settings/secrets",
+  ]) {
+    await visit(page, path);
+    await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+    await expect(page.getByRole("status", { name: "Loading" })).toHaveCount(0);
+    await expect(
+      page.getByRole("main").getByRole("button", { name: /^(?!Safe to unplug)/ }),
+      path,
+    ).toHaveCount(0);
+  }
+  const stop = (path: string) =>
+    fetch(path, { method: "POST", headers: { "X-Requested-With": "fetch" } }).then(({ status }) => status);
+  expect(await page.evaluate(stop, `/v1/stacks/${APP}/stop`)).toBe(403);
+});
+
+test("refuses a POST from another origin of the same site", async ({ page }) => {
+  await logIn(page);
+  const target = new URL(`/v1/stacks/${APP}/stop`, page.url());
+  await page.goto(`https://${target.hostname}/`).catch(() => {});
+  const response = page.waitForResponse(target.href);
+  await page.evaluate((action) => {
+    document.body
+      .appendChild(Object.assign(document.createElement("form"), { action, method: "POST" }))
+      .submit();
+  }, target.href);
+  expect((await (await response).request().allHeaders()).cookie).toContain("__Host-");
+  expect((await response).status()).toBe(403);
+});
+
+test("shows a finding while a node has no power", async ({ page }) => {
+  const { first, second } = managers();
+  await logIn(page, first);
+  await expect(health(page)).toContainText("Healthy", SLOW);
+  lab("kill", second);
+  try {
+    await expect(health(page)).toContainText("NODE_UNREACHABLE", SLOW);
+    await expect(page.getByRole("article", { name: second })).toContainText("Unreachable");
+    await checkScreen(page, "overview-degraded");
+    await link(page, "Storage").click();
+    await expect(page.getByRole("heading", { name: /docker/ })).toContainText("Degraded", SLOW);
+    await checkScreen(page, "storage-degraded");
+    await link(page, "Nodes").click();
+    await link(page, second).click();
+    await checkScreen(page, "node-degraded");
+    await link(page, "Overview").click();
+  } finally {
+    lab("boot", second);
+  }
+  await expect(health(page)).toContainText("Healthy", SLOW);
+});
+
+test("carries on after the leader dies, and is read-only without quorum or without its manager", async ({
+  page,
+}) => {
+  const { leader, first, second } = managers();
+  const service = (verb: string, node: string) => on(node, "systemctl", verb, "personal-containers-manager");
+  await logIn(page, first);
+  lab("kill", leader);
+  try {
+    await expect(health(page)).toContainText(new RegExp(`leader (${first}|${second})`), SLOW);
+    await link(page, APP).click();
+    await scale(page, 2);
+
+    service("stop", second);
+    await expect(page.getByText("The cluster has no leader.")).toBeVisible(SLOW);
+    await expect(button(page, "Restart")).toBeDisabled();
+    await link(page, "Overview").click();
+    await expect(link(page, APP)).toBeVisible();
+    await checkScreen(page, "overview-stale");
+
+    service("stop", first);
+    await expect(page.getByRole("alert")).toContainText(`Lost the connection to ${first}`);
+    await checkScreen(page, "overview-disconnected");
+  } finally {
+    [first, second].forEach((node) => service("start", node));
+    lab("boot", leader);
+  }
+  await expect(health(page)).toContainText("Healthy", SLOW);
+});
