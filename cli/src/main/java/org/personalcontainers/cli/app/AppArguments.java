@@ -26,7 +26,6 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.ParseResult;
 
@@ -36,7 +35,6 @@ import picocli.CommandLine.ParseResult;
  */
 final class AppArguments {
   private static final String[] NONE = {};
-  private static final int DEFAULT_PORT = 80;
 
   /** The options that have no effect on an app without a domain. */
   private static final List<String> WEB_OPTIONS =
@@ -123,8 +121,7 @@ final class AppArguments {
       return ExitCode.SUCCESS;
     }
     ComposeInput file =
-        ComposeInput.ofApp(
-            DeployedApp.SOURCE_PREFIX + app.image(), text.getBytes(StandardCharsets.UTF_8));
+        ComposeInput.ofApp(AppComposeFile.fileName(app), text.getBytes(StandardCharsets.UTF_8));
     VariableValues secrets = app.environment().secretValues(variables);
     return StackChangeFlow.deploy(app.name(), file, secrets, resetWarning, args, console);
   }
@@ -170,7 +167,7 @@ final class AppArguments {
     return Optional.of(
         new AppSpec.Web(
             domains,
-            number(AppOptions.PORT, web.map(AppSpec.Web::port).orElse(DEFAULT_PORT)),
+            number(AppOptions.PORT, web.map(AppSpec.Web::port).orElse(AppSpec.Web.DEFAULT_PORT)),
             path(AppOptions.ROUTE, web.flatMap(AppSpec.Web::route)),
             path(AppOptions.HEALTH, web.flatMap(AppSpec.Web::health)),
             merge(
@@ -277,23 +274,9 @@ final class AppArguments {
   }
 
   private List<AppSpec.Mount> mounts() {
-    return values(AppOptions.VOLUME).map(AppArguments::mount).toList();
-  }
-
-  private static AppSpec.Mount mount(String text) {
-    int separator = text.indexOf(':');
-    if (separator < 1 || text.startsWith(".") || text.startsWith("~")) {
-      throw CliException.invalidInput(
-          "invalid value for %s: \"%s\": expected NAME:TARGET or PATH:TARGET\n"
-                  .formatted(AppOptions.VOLUME, text)
-              + "Use a named volume, such as data:/data, or a path on the shared volume, such as"
-              + " /opt/docker/services/blog:/data");
-    }
-    HostPath target = parse(AppOptions.VOLUME, text.substring(separator + 1), HostPath::new);
-    return parse(
-        AppOptions.VOLUME,
-        text.substring(0, separator),
-        source -> new AppSpec.Mount(source, target));
+    return values(AppOptions.VOLUME)
+        .map(text -> parse(AppOptions.VOLUME, text, AppSpec.Mount::parse))
+        .toList();
   }
 
   private int number(String option, int defaultValue) {

@@ -25,9 +25,6 @@ import picocli.CommandLine.ParseResult;
  *     it was deployed from a compose file
  */
 record DeployedApp(StackName name, String file, Optional<AppSpec> app) {
-  /** The prefix of the source file name of a stack that was generated from an app. */
-  static final String SOURCE_PREFIX = "app ";
-
   static DeployedApp none(StackName name) {
     return new DeployedApp(name, "", Optional.empty());
   }
@@ -38,7 +35,7 @@ record DeployedApp(StackName name, String file, Optional<AppSpec> app) {
       return new DeployedApp(
           name,
           source.file(),
-          source.file().startsWith(SOURCE_PREFIX)
+          source.file().startsWith(AppComposeFile.FILE_PREFIX)
               ? AppComposeFile.parse(name, source.text()).map(app -> app.with(source.overrides()))
               : Optional.empty());
     }

@@ -1,9 +1,6 @@
 package org.personalcontainers.cli.stack;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
@@ -18,6 +15,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.spec.yaml.IngressEmailEditor;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -27,12 +25,6 @@ import picocli.CommandLine.ParseResult;
 record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
   private static final String PROMPT =
       "Email address for ordering certificates (leave empty to skip)";
-
-  /** The first line of the block determines the indentation. */
-  private static final Pattern BLOCK_MAPPING =
-      Pattern.compile("(?m)^ingress: *(?:#.*)?\\r?\\n( +)");
-
-  private static final Pattern FLOW_MAPPING = Pattern.compile("(?m)^ingress: *\\{");
 
   static void prompt(StackName stack, ApiClient client, ParseResult args, CliConsole console) {
     boolean interactive =
@@ -86,16 +78,9 @@ record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
     console.err().flush();
   }
 
-  /** Adds the address and leaves all other lines unchanged. */
   private static String withEmail(EmailAddress email, String yaml) {
     String entry = "email: " + YamlScalars.format(email.value());
-    String line = Matcher.quoteReplacement(entry);
-    return Stream.of(
-            BLOCK_MAPPING.matcher(yaml).replaceFirst("$0" + line + "\n$1"),
-            FLOW_MAPPING.matcher(yaml).replaceFirst("$0" + line + ", "),
-            yaml + "\ningress: {" + entry + "}\n")
-        .filter(text -> email(text).equals(Optional.of(email)))
-        .findFirst()
+    return IngressEmailEditor.withEmail(email, yaml)
         .orElseThrow(
             () ->
                 CliException.failed(
@@ -104,12 +89,5 @@ record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
                         + "To add \""
                         + entry
                         + "\" under \"ingress:\" yourself, run: pcctl cluster edit"));
-  }
-
-  private static Optional<EmailAddress> email(String yaml) {
-    return ClusterYaml.parse("cluster.yml", yaml)
-            instanceof ClusterSpecResult.Valid(var spec, var _)
-        ? spec.ingress().email()
-        : Optional.empty();
   }
 }

@@ -9,6 +9,7 @@ import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
 
@@ -33,7 +34,10 @@ public final class StackTables {
 
   /** Returns whether the stack was created with pcctl app deploy. */
   public static boolean isApp(StackList.Stack stack) {
-    return stack.source().filter(source -> source.file().startsWith("app ")).isPresent();
+    return stack
+        .source()
+        .filter(source -> source.file().startsWith(AppComposeFile.FILE_PREFIX))
+        .isPresent();
   }
 
   /** A stack whose services have all completed, or are all scaled to 0, has no containers. */

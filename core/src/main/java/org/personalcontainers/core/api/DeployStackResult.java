@@ -51,6 +51,11 @@ public record DeployStackResult(
         stack, outcome, content, services, notices, diff, newMounts, passwords);
   }
 
+  public DeployStackResult withNotices(List<String> newNotices) {
+    return new DeployStackResult(
+        stack, outcome, content, services, newNotices, diff, mounts, passwords);
+  }
+
   public DeployStackResult withPasswords(SortedMap<VariableName, String> generated) {
     return new DeployStackResult(
         stack, outcome, content, services, notices, diff, mounts, Optional.of(generated));

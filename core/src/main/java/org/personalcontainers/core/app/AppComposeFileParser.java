@@ -16,7 +16,6 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -41,7 +40,7 @@ record AppComposeFileParser(StackName name, YamlNode document) {
         label("routers." + name + ".rule").map(this::web),
         environment(),
         text("deploy", "replicas").map(Integer::parseInt).orElse(1),
-        items("volumes").map(AppComposeFileParser::mount).toList(),
+        items("volumes").map(AppSpec.Mount::parse).toList(),
         new AppSpec.Limits(
             text("deploy", "resources", "limits", "memory"),
             text("deploy", "resources", "limits", "cpus")),
@@ -83,12 +82,6 @@ record AppComposeFileParser(StackName name, YamlNode document) {
       }
     }
     return new AppSpec.Environment(plain, secrets);
-  }
-
-  private static AppSpec.Mount mount(String text) {
-    int colon = text.indexOf(':');
-    return new AppSpec.Mount(
-        text.substring(0, Math.max(colon, 0)), new HostPath(text.substring(colon + 1)));
   }
 
   private Optional<String> label(String suffix) {

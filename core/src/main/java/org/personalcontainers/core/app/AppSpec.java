@@ -175,6 +175,7 @@ public record AppSpec(
       List<BasicAuthLogin> logins,
       Hsts hsts,
       EntryPoint entryPoint) {
+    public static final int DEFAULT_PORT = 80;
     private static final int MAX_PORT = 65_535;
 
     /** Where the ingress serves the app. */
@@ -229,6 +230,18 @@ public record AppSpec(
     public Mount {
       source =
           source.startsWith("/") ? new HostPath(source).value() : new ResourceName(source).value();
+    }
+
+    /** Parses NAME:TARGET or PATH:TARGET. */
+    public static Mount parse(String text) {
+      int separator = text.indexOf(':');
+      if (separator < 1 || text.startsWith(".") || text.startsWith("~")) {
+        throw new InvalidValueException(
+            "invalid volume " + quoted(text) + ": expected NAME:TARGET or PATH:TARGET",
+            "use a named volume, such as data:/data, or a path on the shared volume, such as"
+                + " /opt/docker/services/blog:/data");
+      }
+      return new Mount(text.substring(0, separator), new HostPath(text.substring(separator + 1)));
     }
 
     boolean isNamedVolume() {

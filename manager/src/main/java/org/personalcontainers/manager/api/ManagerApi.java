@@ -149,12 +149,13 @@ public final class ManagerApi implements RequestHandler {
     routes.add(ApiRoute.of(ApiEndpoints.DIAGNOSE_RECOVERY, recovery::diagnose));
     routes.add(ApiRoute.of(ApiEndpoints.REBUILD_STORE, recovery::rebuild));
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
-    routes.addAll(
+    StackEndpoints stacks =
         new StackEndpoints(
-                context,
-                new BindSourceUploads(context, dependencies.uploads()),
-                dependencies.resources())
-            .all());
+            context,
+            new BindSourceUploads(context, dependencies.uploads()),
+            dependencies.resources());
+    routes.addAll(stacks.all());
+    routes.addAll(new DeployFormEndpoints(context, stacks).all());
     routes.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
     StackTaskLookup tasks = new StackTaskLookup(context, dependencies.tasks());
     routes.add(

@@ -39,6 +39,7 @@ import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.ServiceOverrider;
+import org.personalcontainers.manager.stack.StackEdit;
 import org.personalcontainers.manager.stack.StackHistoryView;
 import org.personalcontainers.manager.stack.StackPasswords;
 import org.personalcontainers.manager.stack.StackRepository;
@@ -62,7 +63,9 @@ record StackEndpoints(
         ApiRoute.of(ApiEndpoints.READ_STACK_PASSWORDS, this::passwords),
         ApiRoute.of(ApiEndpoints.SCALE_STACK, this::scale),
         ApiRoute.of(ApiEndpoints.RESTART_STACK, this::restart),
-        ApiRoute.of(ApiEndpoints.DEPLOY_STACK, this::deploy),
+        ApiRoute.of(
+            ApiEndpoints.DEPLOY_STACK,
+            (apiRequest, request) -> deploy(apiRequest, request, Optional.empty())),
         ApiRoute.of(
             ApiEndpoints.UPLOAD_BIND_SOURCE,
             (apiRequest, piece) ->
@@ -189,12 +192,13 @@ record StackEndpoints(
     return new StackPasswordList(passwords);
   }
 
-  private DeployStackResult deploy(ApiRequest apiRequest, DeployStackRequest request)
+  DeployStackResult deploy(
+      ApiRequest apiRequest, DeployStackRequest request, Optional<StackEdit> edit)
       throws InterruptedException {
     StackName name = apiRequest.path(ApiParameters.STACK);
     StackUpdater updater = new StackUpdater(context, name);
     DeployStackResult change =
-        uploads.checkExisting(updater.deploy(request, apiRequest, resources));
+        uploads.checkExisting(updater.deploy(request, edit, apiRequest, resources));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     updateTracing(apiRequest);
     return change;

@@ -65,18 +65,31 @@ public final class ApiException extends RuntimeException {
 
   public static ApiException invalidSpec(List<FileProblem> problems) {
     String count = problems.size() == 1 ? "1 problem" : problems.size() + " problems";
-    return new ApiException(
-        new ApiError(
-            ErrorCode.INVALID_SPEC,
-            count + " in cluster.yml; nothing was changed",
-            "fix cluster.yml and try again",
-            problems.stream().map(FileProblem::toString).toList(),
-            Optional.empty()));
+    return invalidSpec(count + " in cluster.yml; nothing was changed", problems);
   }
 
+  public static ApiException invalidSpec(String message, List<FileProblem> problems) {
+    return new ApiException(ErrorCode.INVALID_SPEC, message, "fix cluster.yml and try again")
+        .at(problems);
+  }
+
+  /** The problems must be in the compose file itself. */
   public static ApiException invalidStack(List<FileProblem> problems) {
     return invalidStack(
-        problems.stream().map(FileProblem::toString).toList(), "fix the file and try again");
+            problems.stream().map(FileProblem::toString).toList(), "fix the file and try again")
+        .at(problems);
+  }
+
+  /** Returns a copy with these problems and their positions in the submitted text. */
+  public ApiException at(List<FileProblem> problems) {
+    return new ApiException(
+        new ApiError(
+            error.code(),
+            error.message(),
+            error.remedy(),
+            problems.stream().map(FileProblem::toString).toList(),
+            error.conflict(),
+            Optional.of(problems.stream().map(ApiError.Location::of).toList())));
   }
 
   public static ApiException invalidStack(List<String> problems, String remedy) {

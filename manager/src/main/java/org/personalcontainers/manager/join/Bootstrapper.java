@@ -20,6 +20,7 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
@@ -180,12 +181,15 @@ public final class Bootstrapper {
 
   private BootstrapProposal draft(Optional<String> yaml, boolean adopt) {
     BootstrapProposal draft = BootstrapProposal.of(agent, yaml, adopt);
-    List<String> unknown = UnknownSettingCheck.find(draft.yaml(), draft.spec().stacks().values());
+    List<FileProblem> unknown =
+        UnknownSettingCheck.find(draft.yaml(), draft.spec().stacks().values());
     if (unknown.isEmpty()) {
       return draft;
     }
     throw new BootstrapException(
-        "cluster.yml contains unknown stack settings", "fix cluster.yml and try again", unknown);
+        "cluster.yml contains unknown stack settings",
+        "fix cluster.yml and try again",
+        unknown.stream().map(FileProblem::toString).toList());
   }
 
   private Result create(BootstrapProposal draft, JoinKeyList.CreateRequest keyOptions)

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.ledger.Ledger;
@@ -14,6 +13,7 @@ import org.personalcontainers.core.plan.StorageDriverChangeCheck;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.Attribution;
@@ -95,16 +95,11 @@ record ApplySpecChange(
    * history is accepted, so that rollback works.
    */
   private void checkSettings(ClusterState state) {
-    List<String> unknown =
+    List<FileProblem> unknown =
         UnknownSettingCheck.find(yaml, stackDeployer().changed(state.spec(), spec));
     if (!unknown.isEmpty() && history().findByText(yaml).isEmpty()) {
-      throw new ApiException(
-          new ApiError(
-              ErrorCode.INVALID_SPEC,
-              "cluster.yml contains unknown stack settings; nothing was changed",
-              "fix cluster.yml and try again",
-              unknown,
-              Optional.empty()));
+      throw ApiException.invalidSpec(
+          "cluster.yml contains unknown stack settings; nothing was changed", unknown);
     }
   }
 

@@ -24,6 +24,7 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.DeployedFiles;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -75,9 +76,18 @@ public record DeployRequestParser(
   }
 
   public Parsed parse(DeployStackRequest request, ClusterSpec spec, Attribution attribution) {
+    return parse(request, spec, attribution, Optional.empty());
+  }
+
+  /** With an edit, the local files come from its base revision instead of the request. */
+  Parsed parse(
+      DeployStackRequest request,
+      ClusterSpec spec,
+      Attribution attribution,
+      Optional<StackEdit> edit) {
     if (specSettings.variables().containsKey(SpecStackSettings.DOMAIN_VARIABLE)
         && StackExtensions.mentionsRegistryLogin(request.text())) {
-      return parseWithFixedDomain(request, spec, attribution);
+      return parseWithFixedDomain(request, spec, attribution, edit);
     }
     LocalBindPlan binds = new LocalBindPlan(name, spec);
     Map<DocumentName, String> largeFiles = new TreeMap<>();
@@ -98,10 +108,12 @@ public record DeployRequestParser(
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
         new FixedAddressCheck(spec, placement.input()).validate(request.text(), file);
         VolumePlacement.Placed placed = placement.place(name, file);
+        Optional<DeployedFiles.Resolved> stored =
+            edit.map(base -> base.withFiles(request, placed.file()));
         yield new Parsed(
             render(
-                request,
-                placed.file(),
+                stored.map(DeployedFiles.Resolved::request).orElse(request),
+                stored.map(DeployedFiles.Resolved::file).orElse(placed.file()),
                 VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
                 attribution,
                 binds,
@@ -123,7 +135,10 @@ public record DeployRequestParser(
    * names, so it must not follow later changes.
    */
   private Parsed parseWithFixedDomain(
-      DeployStackRequest request, ClusterSpec spec, Attribution attribution) {
+      DeployStackRequest request,
+      ClusterSpec spec,
+      Attribution attribution,
+      Optional<StackEdit> edit) {
     SortedMap<VariableName, String> variables = new TreeMap<>(specSettings.variables());
     SortedMap<VariableName, VariableValue> values = new TreeMap<>(request.values());
     VariableName domain = SpecStackSettings.DOMAIN_VARIABLE;
@@ -139,7 +154,8 @@ public record DeployRequestParser(
                 request.binds(),
                 request.compression()),
             spec,
-            attribution);
+            attribution,
+            edit);
   }
 
   /**
@@ -232,8 +248,10 @@ public record DeployRequestParser(
                   + " are missing from the request: "
                   + NameListFormatter.format(paths),
               "check that pcctl and the manager have the same version");
-      case RenderResult.Invalid(List<FileProblem> problems) ->
-          throw ApiException.invalidStack(problems);
+      case RenderResult.Invalid(List<FileProblem> inEnvFiles) ->
+          throw ApiException.invalidStack(
+              inEnvFiles.stream().map(FileProblem::toString).toList(),
+              "fix the file and try again");
       case RenderResult.Ready(var stack, var services, SecretReferences secrets) ->
           checkSize(
               new StackRevision(

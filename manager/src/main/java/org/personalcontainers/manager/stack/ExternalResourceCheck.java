@@ -62,7 +62,8 @@ public record ExternalResourceCheck(ApiContext context, Source source) {
     }
     if (!problems.isEmpty()) {
       problems.sort(Comparator.comparingInt(FileProblem::line));
-      throw ApiException.invalidStack(problems.stream().map(FileProblem::toString).toList(), "");
+      throw ApiException.invalidStack(problems.stream().map(FileProblem::toString).toList(), "")
+          .at(problems);
     }
     return warnings;
   }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
@@ -39,7 +40,7 @@ public record InternalIngressCheck(IngressSpec ingress) {
     SortedSet<CertificateDomain> names = TraefikHostNames.internalNames(file);
     if (!names.isEmpty() && ingress.internal().isEmpty()) {
       String problem = unreachable(names.first().value());
-      if (revision.file().startsWith("app ")) {
+      if (revision.file().startsWith(AppComposeFile.FILE_PREFIX)) {
         throw ApiException.unprocessable(problem, REMEDY);
       }
       return List.of(problem + "; " + REMEDY);

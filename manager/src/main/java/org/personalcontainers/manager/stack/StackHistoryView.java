@@ -121,8 +121,7 @@ public record StackHistoryView(ApiContext context, StackName name) {
         .forEach(
             (variable, value) -> {
               boolean isHidden =
-                  value instanceof VariableValue.Secret
-                      || URL_WITH_PASSWORD.matcher(value.reveal()).find()
+                  isSecret(value)
                       || (declared.find(variable).isEmpty()
                           && (role != UserRole.ADMIN || variable.isLikelySecret()));
               settings.put(variable, isHidden && !value.reveal().isEmpty() ? MASK : value.reveal());
@@ -131,5 +130,10 @@ public record StackHistoryView(ApiContext context, StackName name) {
         .filter(StackSetting::isPassword)
         .forEach(password -> settings.remove(password.hashName()));
     return settings;
+  }
+
+  static boolean isSecret(VariableValue value) {
+    return value instanceof VariableValue.Secret
+        || URL_WITH_PASSWORD.matcher(value.reveal()).find();
   }
 }

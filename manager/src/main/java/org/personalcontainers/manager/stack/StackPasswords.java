@@ -110,10 +110,14 @@ public record StackPasswords(StackRepository repository, StackName stack) {
     return new Resolved(new VariableValues(values), generated, warnings);
   }
 
-  /** Keeps the previous hash if it matches, because a new salt would restart the services. */
-  private static String hash(String password, Optional<String> previous) {
+  /**
+   * Keeps the previous hash if it matches, because a new salt would restart the services. A hash
+   * with another cost is replaced, because checking it could take hours.
+   */
+  static String hash(String password, Optional<String> previous) {
     char[] characters = password.toCharArray();
     return previous
+        .filter(hash -> hash.matches("\\$2[aby]\\$%02d\\$.*".formatted(BCRYPT_COST)))
         .filter(hash -> BCrypt.verifyer().verify(characters, hash).verified)
         .orElseGet(
             () -> BCrypt.with(BCrypt.Version.VERSION_2Y).hashToString(BCRYPT_COST, characters));

@@ -13,6 +13,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -40,17 +41,23 @@ import org.personalcontainers.manager.store.DocumentWrite;
 
 /** Deploys, rolls back and removes one stack. */
 public record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup) {
+  public static final String NO_EMAIL = "ingress.email is not set in cluster.yml";
+
   public StackUpdater(ApiContext context, StackName name) {
     this(context, name, new StackStateLookup(context, name));
   }
 
   public DeployStackResult deploy(
-      DeployStackRequest request, RequestContext apiRequest, ExternalResourceCheck.Source resources)
+      DeployStackRequest request,
+      Optional<StackEdit> edit,
+      RequestContext apiRequest,
+      ExternalResourceCheck.Source resources)
       throws InterruptedException {
     context.lastPass();
     StackAuthorizer.of(context, apiRequest).checkChange(name);
     DeployRequestParser.Parsed parsed =
-        parser(request).parse(request, context.state().spec(), context.attribution(apiRequest));
+        parser(request)
+            .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = new ArrayList<>(parsed.warnings());
     warnings.addAll(
@@ -65,7 +72,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =
         effectiveRevision()
-            .filter(_ -> !request.file().startsWith("app "))
+            .filter(_ -> !request.file().startsWith(AppComposeFile.FILE_PREFIX))
             .map(running -> running.updatedImagesFor(parsed.revision()))
             .orElseGet(TreeMap::new);
     updated.forEach(
@@ -73,7 +80,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             warnings.add(
                 "service %s keeps its updated image %s; to use the image in the file, turn off its automatic updates"
                     .formatted(service, change.image().orElseThrow().replaceFirst("@.*", ""))));
-    StackRevision revision = parsed.revision().withOverrides(updated);
+    StackRevision revision =
+        edit.map(base -> base.complete(parsed.revision()))
+            .orElse(parsed.revision())
+            .withOverrides(updated);
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
       return submit(revision, warnings, apiRequest).withMounts(parsed.mounts());
     }
@@ -90,8 +100,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         : List.of(
             "no certificate is ordered for "
                 + names.first()
-                + " because ingress.email is not set in cluster.yml; to set it, run: pcctl cluster"
-                + " edit");
+                + " because "
+                + NO_EMAIL
+                + "; to set it, run: pcctl cluster edit");
   }
 
   /** Only a warning, because the operator may run a different reverse proxy. */

@@ -59,7 +59,7 @@ public final class LocalBindRewriter {
   }
 
   /** In a valid file, the items correspond to the service's parsed mounts. */
-  private static List<ComposeNode> volumes(ComposeFile file, ComposeService service) {
+  static List<ComposeNode> volumes(ComposeFile file, ComposeService service) {
     return new ComposeNode(KeyPath.ROOT, file.document())
         .descendant("services", service.name().value(), "volumes")
         .map(ComposeNode::items)

@@ -21,18 +21,18 @@ public final class UnknownSettingCheck {
   private UnknownSettingCheck() {}
 
   /**
-   * Returns one error message per unknown setting.
+   * Returns one problem per unknown setting.
    *
    * @param yaml a valid cluster.yml
    * @param stacks the stacks to check
    */
-  public static List<String> find(String yaml, Collection<StackSpec> stacks) {
+  public static List<FileProblem> find(String yaml, Collection<StackSpec> stacks) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "cluster.yml", yaml);
     if (SourceText.of(yaml, context) instanceof SourceText.Lines(var lines)) {
       context.indexPositions(new YamlTreeReader(lines, context).read());
     }
     stacks.forEach(stack -> check(stack, context));
-    return context.problems().stream().map(FileProblem::toString).toList();
+    return context.problems();
   }
 
   private static void check(StackSpec stack, ParseContext context) {

@@ -1,0 +1,96 @@
+package org.personalcontainers.manager.api;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.Catalogue;
+import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.spec.EmailAddress;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.yaml.IngressEmailEditor;
+import org.personalcontainers.manager.cluster.ApiContext;
+import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.spec.SpecUpdater;
+import org.personalcontainers.manager.stack.CatalogueStack;
+import org.personalcontainers.manager.stack.FormValues;
+import org.personalcontainers.manager.stack.PreparedDeployment;
+import org.personalcontainers.manager.stack.StackAuthorizer;
+import org.personalcontainers.manager.stack.StackUpdater;
+
+/** Endpoints that deploy an app, a built-in stack or compose text without local files. */
+record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
+  List<ApiRoute> all() {
+    return List.of(
+        ApiRoute.of(ApiEndpoints.LIST_CATALOGUE, _ -> CatalogueStack.list(context)),
+        ApiRoute.of(
+            ApiEndpoints.GET_CATALOGUE_FORM,
+            request -> CatalogueStack.of(context, request.path(ApiParameters.STACK)).form()),
+        ApiRoute.of(ApiEndpoints.DEPLOY_FROM_CATALOGUE, this::deployFromCatalogue),
+        ApiRoute.of(
+            ApiEndpoints.CREATE_APP,
+            (request, form) ->
+                deploy(request, PreparedDeployment.ofApp(context, authorize(request), form))),
+        ApiRoute.of(
+            ApiEndpoints.DEPLOY_COMPOSE,
+            (request, form) ->
+                deploy(request, PreparedDeployment.ofCompose(context, authorize(request), form))));
+  }
+
+  /** Runs before the stack's stored values are read. */
+  private StackName authorize(ApiRequest request) {
+    StackName name = request.path(ApiParameters.STACK);
+    context.lastPass();
+    StackAuthorizer.of(context, request).checkChange(name);
+    return name;
+  }
+
+  private DeployStackResult deploy(ApiRequest request, PreparedDeployment prepared)
+      throws InterruptedException {
+    DeployStackResult result = stacks.deploy(request, prepared.request(), prepared.edit());
+    return result.withNotices(
+        Stream.concat(prepared.notices().stream(), result.notices().stream()).toList());
+  }
+
+  /** Saves the email address last, so that an invalid deployment changes nothing. */
+  private DeployStackResult deployFromCatalogue(ApiRequest request, Catalogue.DeployRequest form)
+      throws InterruptedException {
+    StackName name = authorize(request);
+    PreparedDeployment prepared = CatalogueStack.of(context, name).prepare(form.values());
+    if (form.email().isEmpty()) {
+      return deploy(request, prepared);
+    }
+    request.caller().require(UserRole.ADMIN, "setting the email address");
+    SpecUpdater.SpecUpdate update = withEmail(form.email().get(), "stack deploy " + name);
+    DeployStackResult result = deploy(request, prepared);
+    new SpecUpdater(context)
+        .applySpec(update, request, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
+    return result.withNotices(
+        result.notices().stream()
+            .filter(notice -> !notice.contains(StackUpdater.NO_EMAIL))
+            .toList());
+  }
+
+  private SpecUpdater.SpecUpdate withEmail(String text, String reason) {
+    EmailAddress email = FormValues.field("email", () -> new EmailAddress(text));
+    ClusterState state = context.state();
+    String yaml = context.history().yaml(state);
+    Optional<String> edited =
+        state.spec().ingress().email().equals(Optional.of(email))
+            ? Optional.of(yaml)
+            : IngressEmailEditor.withEmail(email, yaml);
+    return new SpecUpdater.SpecUpdate(
+        state.ledger().revision(),
+        edited.orElseThrow(
+            () ->
+                ApiException.unprocessable(
+                    "email: cannot add the address to cluster.yml automatically",
+                    "omit it, and set ingress.email in cluster.yml")),
+        reason);
+  }
+}
