@@ -24,7 +24,6 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.compose.yaml.DeployedFiles;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -108,12 +107,13 @@ public record DeployRequestParser(
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
         new FixedAddressCheck(spec, placement.input()).validate(request.text(), file);
         VolumePlacement.Placed placed = placement.place(name, file);
-        Optional<DeployedFiles.Resolved> stored =
-            edit.map(base -> base.withFiles(request, placed.file()));
+        StackEdit.Input input =
+            edit.map(base -> base.withFiles(request, placed.file()))
+                .orElseGet(() -> new StackEdit.Input(request, placed.file()));
         yield new Parsed(
             render(
-                stored.map(DeployedFiles.Resolved::request).orElse(request),
-                stored.map(DeployedFiles.Resolved::file).orElse(placed.file()),
+                input.request(),
+                input.file(),
                 VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
                 attribution,
                 binds,

@@ -3,9 +3,13 @@ package org.personalcontainers.manager.stack;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.DeployStackRequest.BindSource;
+import org.personalcontainers.core.api.DeployStackRequest.SourceType;
+import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ServiceName;
@@ -59,14 +63,32 @@ public record StackEdit(
     return new StackEdit(repository, name, base, number);
   }
 
+  /** What the renderer needs. */
+  record Input(DeployStackRequest request, ComposeFile file) {}
+
   /** Supplies the local files from the base revision. */
-  DeployedFiles.Resolved withFiles(DeployStackRequest request, ComposeFile file) {
+  Input withFiles(DeployStackRequest request, ComposeFile file) {
     DeployedFiles.Resolved resolved =
-        base.flatMap(this::files).orElse(DeployedFiles.NONE).resolve(request, file);
+        base.flatMap(this::files).orElse(DeployedFiles.NONE).resolve(request.file(), file);
     if (!resolved.problems().isEmpty()) {
       throw ApiException.invalidStack(resolved.problems());
     }
-    return resolved;
+    SortedMap<BindSourcePath, BindSource> binds = new TreeMap<>();
+    resolved.binds().forEach((path, bind) -> binds.put(path, source(bind)));
+    return new Input(
+        new DeployStackRequest(
+            request.file(),
+            request.text(),
+            request.values(),
+            resolved.files(),
+            Optional.of(binds),
+            Optional.empty()),
+        resolved.file());
+  }
+
+  private static BindSource source(DeployedFiles.Bind bind) {
+    SourceType file = bind.executable() ? SourceType.EXECUTABLE_FILE : SourceType.FILE;
+    return new BindSource(bind.content().isPresent() ? file : SourceType.NONE, bind.content());
   }
 
   private Optional<DeployedFiles> files(StackRevision revision) {

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -46,6 +47,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 
 /** Tests the endpoints that deploy an app, a built-in stack or compose text. */
+@ResourceLock("StackFileWriter.LOCK")
 class DeployFormsTest {
   private static final String PLAIN = "services:\n  web:\n    image: nginx:1\n";
   private static final String WITH_FILES =

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.ApiCall;
@@ -36,6 +37,7 @@ import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.transport.http.ServerLimits;
 
 /** Tests stacks with large files, and who can upload files. */
+@ResourceLock("StackFileWriter.LOCK")
 class StackFilesTest {
   private static final StackName SHOP = new StackName("shop");
 

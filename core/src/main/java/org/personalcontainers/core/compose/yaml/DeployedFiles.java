@@ -14,9 +14,6 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.api.DeployStackRequest.BindSource;
-import org.personalcontainers.core.api.DeployStackRequest.SourceType;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
@@ -30,6 +27,7 @@ import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
@@ -47,7 +45,7 @@ public final class DeployedFiles {
   private static final Pattern FILE_NAME = Pattern.compile(".*/[^/]+\\.[A-Za-z]\\w+|.*file");
 
   private final Map<LocalFilePath, SwarmConfigOrSecret> files = new HashMap<>();
-  private final Map<BindSourcePath, BindSource> binds = new HashMap<>();
+  private final Map<BindSourcePath, Bind> binds = new HashMap<>();
 
   /** Rendering merges the env files of a service, so only the same list can be used again. */
   private final Map<List<RequiredFile>, SortedMap<String, String>> environments = new HashMap<>();
@@ -68,8 +66,7 @@ public final class DeployedFiles {
       Optional<String> content =
           find(path.configKey(), rendered.configs(), stack.configs())
               .map(SwarmConfigOrSecret::base64);
-      SourceType file = isExecutable(rendered, path) ? SourceType.EXECUTABLE_FILE : SourceType.FILE;
-      binds.put(path, new BindSource(content.isPresent() ? file : SourceType.NONE, content));
+      binds.put(path, new Bind(content, isExecutable(rendered, path)));
     }
     for (ComposeService service : source.services().values()) {
       SortedMap<String, String> variables = environment(rendered, service);
@@ -125,17 +122,32 @@ public final class DeployedFiles {
    * What an edited compose file needs for rendering.
    *
    * @param file the edited file with the variables of its env files
-   * @param request the request with the files and bind mount sources
+   * @param files the configs and secrets, in base64
    * @param problems one for each reference to a file that is not available
    */
-  public record Resolved(ComposeFile file, DeployStackRequest request, List<FileProblem> problems) {
+  public record Resolved(
+      ComposeFile file,
+      SortedMap<LocalFilePath, String> files,
+      SortedMap<BindSourcePath, Bind> binds,
+      List<FileProblem> problems) {
     public Resolved {
+      files = SortedCopies.copy(files);
+      binds = SortedCopies.copy(binds);
       problems = List.copyOf(problems);
     }
   }
 
-  /** Supplies the files of a request that has none. */
-  public Resolved resolve(DeployStackRequest request, ComposeFile edited) {
+  /**
+   * The source of a local bind mount.
+   *
+   * @param content in base64; empty if the source is a path on the cluster volume
+   */
+  public record Bind(Optional<String> content, boolean executable) {}
+
+  /**
+   * Finds the files of an edited compose file. A built-in stack can also use its packaged files.
+   */
+  public Resolved resolve(String fileName, ComposeFile edited) {
     List<ComposeNode> missing = new ArrayList<>();
     SortedMap<LocalFilePath, String> contents = new TreeMap<>();
     for (String section : List.of("configs", "secrets")) {
@@ -147,44 +159,37 @@ public final class DeployedFiles {
               .map(SwarmConfigOrSecret::base64)
               .or(
                   () ->
-                      StackCatalogue.file(request.file(), path)
-                          .map(Base64.getEncoder()::encodeToString))
+                      StackCatalogue.file(fileName, path).map(Base64.getEncoder()::encodeToString))
               .ifPresentOrElse(
                   content -> contents.put(path, content),
                   () -> missing.add(node.child("file").orElse(node)));
         }
       }
     }
-    SortedMap<BindSourcePath, BindSource> sources = bindSources(edited, missing);
+    SortedMap<BindSourcePath, Bind> sources = bindSources(edited, missing);
     ComposeFile file = withEnvironments(edited, missing);
     return new Resolved(
         file,
-        new DeployStackRequest(
-            request.file(),
-            request.text(),
-            request.values(),
-            contents,
-            Optional.of(sources),
-            Optional.empty()),
+        contents,
+        sources,
         missing.stream()
-            .map(node -> problem(request.file(), node))
+            .map(node -> problem(fileName, node))
             .sorted(Comparator.comparingInt(FileProblem::line))
             .limit(ParseContext.MAX_PROBLEMS)
             .toList());
   }
 
   /** A new directory starts empty. A config cannot become a writable file without an upload. */
-  private SortedMap<BindSourcePath, BindSource> bindSources(
+  private SortedMap<BindSourcePath, Bind> bindSources(
       ComposeFile edited, List<ComposeNode> missing) {
     Set<BindSourcePath> writable = LocalBindRewriter.explicitlyWritable(edited);
-    SortedMap<BindSourcePath, BindSource> sources = new TreeMap<>();
+    SortedMap<BindSourcePath, Bind> sources = new TreeMap<>();
     for (ComposeService service : edited.services().values()) {
       List<ComposeNode> items = LocalBindRewriter.volumes(edited, service);
       for (int i = 0; i < items.size(); i++) {
         if (service.resources().mounts().get(i) instanceof ServiceMount.LocalBind bind) {
           BindSourcePath path = bind.source();
-          BindSource source =
-              binds.getOrDefault(path, new BindSource(SourceType.NONE, Optional.empty()));
+          Bind source = binds.getOrDefault(path, new Bind(Optional.empty(), false));
           sources.put(path, source);
           if (binds.containsKey(path)
               ? source.content().isPresent() && writable.contains(path)
