@@ -17,6 +17,7 @@
     <module>storage-gluster</module>
     <module>agent</module>
     <module>acme</module>
+    <module>ui</module>
     <module>manager</module>
     <module>cli</module>
     <module>lab</module>

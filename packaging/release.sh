@@ -49,6 +49,8 @@ build() {
     copy_sbom manager personal-containers-manager
     copy_sbom acme personal-containers-manager-acme
     copy_sbom cli pcctl
+    "$home/ui/npm.sh" sbom --omit=dev --package-lock-only --sbom-format=cyclonedx > "$work/ui.json"
+    sed -e '/"serialNumber"/d' -e '/"timestamp"/d' "$work/ui.json" > "$files/personal-containers-manager-ui_$version.cdx.json"
 }
 
 add_to_pool() {

@@ -22,7 +22,7 @@ elif [ "${archive_time#\$}" = "$archive_time" ]; then
     stamp=$(format_time "$archive_time")
     tag=$archive_tag suffix=.1.g$archive_commit
 else
-    time=$(find . -name target -prune -o -name '.?*' -prune -o -type f -printf '%Ts\n' | sort -n | tail -n 1)
+    time=$(find . -name target -prune -o -name node_modules -prune -o -name '.?*' -prune -o -type f -printf '%Ts\n' | sort -n | tail -n 1)
     stamp=$(format_time "$time")
     tag='' suffix=''
 fi

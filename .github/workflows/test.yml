@@ -36,4 +36,6 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: test-reports
-          path: "*/target/surefire-reports"
+          path: |
+            */target/surefire-reports
+            ui/target/test-results

@@ -24,6 +24,8 @@ class LintianTest {
       Set.of(
           // Lintian only recognizes Java versions up to 21.
           "unknown-java-class-version",
+          // ui.jar contains only static files.
+          "codeless-jar",
           // The daemons are in libexec and are started only by systemd.
           "no-manual-page");
 

@@ -35,7 +35,7 @@ class WorkflowsTest {
           .runChecked();
     }
     assertSilent("\"$0/bin/actionlint\" .github/workflows/*.yml");
-    assertSilent("shellcheck packaging/version.sh packaging/release.sh");
+    assertSilent("shellcheck packaging/version.sh packaging/release.sh ui/*.sh");
   }
 
   private static void assertSilent(String script) {

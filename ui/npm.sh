@@ -1,0 +1,67 @@
+#!/bin/sh
+# Runs npm in this directory, and installs the dependencies first if package-lock.json has changed.
+# Uses the machine's Node.js if it is new enough, and otherwise downloads one into target/.
+set -eu
+cd "$(dirname "$0")"
+
+# The checksums are from SHASUMS256.txt of this release.
+version=v24.19.0
+mirror=${NODEJS_ORG_MIRROR:-https://nodejs.org/dist}
+pinned=$PWD/target/node-$version
+install_hint="install Node.js 22.12 or newer with npm"
+
+fail() {
+    echo "error: $1" >&2
+    echo "  hint: $2" >&2
+    exit 1
+}
+
+# The versions are those of "engines" in package.json.
+has_node() {
+    command -v npm > /dev/null || return 1
+    case $(node --version 2> /dev/null) in
+        v20.19.* | v20.[2-9][0-9].* | v22.1[2-9].* | v22.[2-9][0-9].* | v2[3-9].* | v[3-9][0-9].*) ;;
+        *) return 1 ;;
+    esac
+}
+
+sha256() {
+    if command -v sha256sum > /dev/null; then sha256sum; else shasum -a 256; fi | cut -d ' ' -f 1
+}
+
+download_node() {
+    case $(uname -sm) in
+        "Linux x86_64") platform=linux-x64 sum=f625d97cd707df4ff96254916fbc5ff014f09c09effe5a1e0ca8f6d41a8789d4 ;;
+        "Linux aarch64") platform=linux-arm64 sum=d28c8a5bf0a808f0ed434a1dce8c54ae98f0371c0bd86ac58abc613f73e6643f ;;
+        "Darwin x86_64") platform=darwin-x64 sum=d1b5e999db158c62fe8f7267a4476b035d8bd93b1a605bac24a3f0dd166e3316 ;;
+        "Darwin arm64") platform=darwin-arm64 sum=8294b7aa9b03997481c06babf1e8b270c859358f27da57a11509afe537ac381d ;;
+        *) fail "the web UI needs Node.js, and there is no download for $(uname -sm)" "$install_hint" ;;
+    esac
+    command -v curl > /dev/null || fail "cannot download Node.js without curl" "install curl, or $install_hint"
+    url=$mirror/$version/node-$version-$platform.tar.gz
+    echo "Downloading $url" >&2
+    mkdir -p target
+    work=$(mktemp -d target/download.XXXXXX)
+    trap 'rm -rf "$work"' EXIT
+    curl -fsSL --retry 2 --connect-timeout 20 -o "$work/node.tar.gz" "$url" ||
+        fail "cannot download Node.js from $url" "$install_hint, or set NODEJS_ORG_MIRROR"
+    [ "$(sha256 < "$work/node.tar.gz")" = "$sum" ] ||
+        fail "$url does not have the SHA-256 checksum $sum" "$install_hint, or set NODEJS_ORG_MIRROR"
+    tar -xzof "$work/node.tar.gz" -C "$work"
+    mv "$work/node-$version-$platform" "$pinned"
+    rm -r "$work"
+}
+
+if ! has_node; then
+    [ -d "$pinned" ] || download_node
+    export PATH="$pinned/bin:$PATH"
+    has_node || fail "$pinned/bin/node does not run on this machine" "$install_hint"
+fi
+
+export npm_config_update_notifier=false
+if ! cmp -s package-lock.json node_modules/.installed-lock.json; then
+    npm ci --include=dev --ignore-scripts --no-audit --no-fund >&2 ||
+        fail "cannot install the dependencies of the web UI" "see npm's message above; to use a mirror, set npm_config_registry"
+    cp package-lock.json node_modules/.installed-lock.json
+fi
+exec npm "$@"
