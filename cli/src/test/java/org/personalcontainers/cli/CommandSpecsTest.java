@@ -55,7 +55,6 @@ final class CommandSpecsTest {
           "status",
           "doctor",
           "top",
-          "ui",
           "version");
 
   private static final Pattern COMMAND_LINE =

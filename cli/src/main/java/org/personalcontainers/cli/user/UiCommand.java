@@ -22,6 +22,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.output.MessageOutput;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -76,7 +77,8 @@ public final class UiCommand implements CliCommand {
                 "The link can be used once, within 10 minutes, on any manager. Only an admin can create one for another user.",
                 "On a manager node, the default user is admin. It is added with the admin role if it does not exist."),
             List.of("pcctl ui", "pcctl ui --user anna"))
-        .addOption(CliOptions.value("NAME", "User to log in as (default: you)", USER));
+        .addOption(CliOptions.value("NAME", "User to log in as (default: you)", USER))
+        .addOption(CliOptions.dryRun());
   }
 
   @Override
@@ -84,17 +86,21 @@ public final class UiCommand implements CliCommand {
     OutputFormat format = OutputFormat.of(args);
     Optional<UserName> named = UserOptions.value(args, USER).map(UserOptions::parseName);
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      List<String> managers = managerUrls(client);
-      var request = new BrowserLogin.LinkRequest(named.or(() -> localDefault(client, console)));
-      BrowserLogin.Link link = client.send(ApiEndpoints.CREATE_LOGIN_LINK.call(request));
-      ClusterTls tls = ClusterTls.trusting(CertificatePemCodec.decode(link.ca()));
-      String path = "/login#code=" + link.code();
-      List<LoginUrl> urls = new ArrayList<>();
-      link.ingressHost()
-          .ifPresent(host -> urls.add(new LoginUrl("https://" + host + path, Optional.empty())));
-      managers.forEach(
-          url -> urls.add(new LoginUrl(url + path, fingerprint(tls, URI.create(url)))));
-      LoginLinks links = new LoginLinks(link.user(), link.role(), link.expiresAt(), urls);
+      // A local account is not a cluster user, so it logs in as the user admin.
+      boolean asAdmin =
+          named.isEmpty()
+              && client.send(ApiEndpoints.WHOAMI).method() == CallerIdentity.Method.LOCAL;
+      boolean added = asAdmin && addAdminIfMissing(client, args, console);
+      var call =
+          ApiEndpoints.CREATE_LOGIN_LINK.call(
+              new BrowserLogin.LinkRequest(asAdmin ? Optional.of(ADMIN) : named));
+      if (UserOptions.isDryRun(args)) {
+        UserName user = added ? ADMIN : client.send(call.dryRun()).user();
+        MessageOutput.of("user", user.value(), "A login link for " + user + " would be created.")
+            .print(console.out(), format);
+        return ExitCode.SUCCESS;
+      }
+      LoginLinks links = links(managerUrls(client), client.send(call));
       if (format == OutputFormat.TABLE) {
         console.out().print(describe(links));
       } else {
@@ -105,18 +111,26 @@ public final class UiCommand implements CliCommand {
     }
   }
 
-  /** A local account is not a cluster user, so it logs in as the user admin. */
-  private static Optional<UserName> localDefault(ApiClient client, CliConsole console) {
-    if (client.send(ApiEndpoints.WHOAMI).method() != CallerIdentity.Method.LOCAL) {
-      return Optional.empty();
-    }
+  private static boolean addAdminIfMissing(ApiClient client, ParseResult args, CliConsole console) {
     if (client.send(ApiEndpoints.LIST_USERS).users().stream()
-        .noneMatch(user -> user.name().equals(ADMIN))) {
-      var request = new UserList.AddRequest(UserRole.ADMIN, Enrollment.Purpose.API);
-      client.send(ApiEndpoints.ADD_USER.with(ApiParameters.USER, ADMIN).withBody(request));
-      console.err().println("Added user admin with the admin role.");
+        .anyMatch(user -> user.name().equals(ADMIN))) {
+      return false;
     }
-    return Optional.of(ADMIN);
+    var request = new UserList.AddRequest(UserRole.ADMIN, Enrollment.Purpose.API);
+    UserOptions.send(
+        client, ApiEndpoints.ADD_USER.with(ApiParameters.USER, ADMIN).withBody(request), args);
+    String result = UserOptions.isDryRun(args) ? "would be added" : "added";
+    console.err().println("User admin " + result + " with the admin role.");
+    return true;
+  }
+
+  private static LoginLinks links(List<String> managers, BrowserLogin.Link link) {
+    ClusterTls tls = ClusterTls.trusting(CertificatePemCodec.decode(link.ca()));
+    String path = "/login#code=" + link.code();
+    List<LoginUrl> urls = new ArrayList<>();
+    link.ingressUrl().ifPresent(url -> urls.add(new LoginUrl(url + path, Optional.empty())));
+    managers.forEach(url -> urls.add(new LoginUrl(url + path, fingerprint(tls, URI.create(url)))));
+    return new LoginLinks(link.user(), link.role(), link.expiresAt(), urls);
   }
 
   /** Starts with the context's URL or this node's address. */

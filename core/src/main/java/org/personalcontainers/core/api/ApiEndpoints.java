@@ -811,6 +811,7 @@ public final class ApiEndpoints {
               "/v1/login-links",
               "Create a one-time login link, valid for 10 minutes; 403 for an API token, and for a session's own user")
           .role(VIEWER)
+          .parameters(DRY_RUN)
           .body(BrowserLogin.LinkRequest.class)
           .returns(BrowserLogin.Link.class);
   public static final ApiEndpoint<NoBody, NoBody> LOGOUT =

@@ -25,9 +25,9 @@ public record BrowserLogin(
   /**
    * A new login link. Its URL is {@code https://HOST/login#code=CODE}, for any manager.
    *
-   * @param code valid for one login; it cannot be retrieved later
+   * @param code valid for one login; empty for a dry run
    * @param ca the cluster CA certificate, in PEM
-   * @param ingressHost the host name at which the ingress serves the web UI, if it does
+   * @param ingressUrl the URL of the web UI on the ingress, without a path, if ingress.ui is on
    */
   public record Link(
       UserName user,
@@ -35,7 +35,7 @@ public record BrowserLogin(
       String code,
       Instant expiresAt,
       String ca,
-      Optional<String> ingressHost) {
+      Optional<String> ingressUrl) {
     @Override
     public String toString() {
       return "Link[" + user + "]";

@@ -275,7 +275,12 @@ record UserEndpoints(
         link.user(),
         "created a login link for " + link.user());
     return new BrowserLogin.Link(
-        link.user(), link.role(), link.code(), link.expiresAt(), caPem, Optional.empty());
+        link.user(),
+        link.role(),
+        isDryRun(request) ? "" : link.code(),
+        link.expiresAt(),
+        caPem,
+        context.state().spec().ingress().uiUrl());
   }
 
   private NoBody logout(ApiRequest request) {

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.SpecRevision;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -46,6 +47,27 @@ class LeaderForwarderTest {
       ServerResponse response = follower(leader.address().getPort()).handle(put());
       assertEquals("from the leader", new String(response.body(), StandardCharsets.UTF_8));
       assertEquals(List.of("manager pi1 PUT /v1/spec for anna"), received);
+    }
+  }
+
+  @Test
+  void checksBrowserLoginAndReturnsCookieFromLeader() throws Exception {
+    UserApiFixture users = new UserApiFixture("nothing-to-do");
+    users.ok(UserApiFixture.ROOT, UserApiFixture.addition("anna", UserRole.VIEWER));
+    var login =
+        BrowserSessionTest.login(
+            users.ok(UserApiFixture.ROOT, BrowserSessionTest.link("anna")).code());
+    try (BoundedHttpServer leader =
+        BoundedHttpServer.tls(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            () -> ClusterTls.of(manager),
+            ServerLimits.forDaemon(),
+            users.api())) {
+      LeaderForwarder follower = follower(leader.address().getPort());
+      var page = UserApiFixture.ANONYMOUS.with("x-requested-with", "fetch");
+
+      assertEquals(403, follower.handle(UserApiFixture.ANONYMOUS.request(login)).status());
+      assertTrue(follower.handle(page.request(login)).cookie().isPresent());
     }
   }
 

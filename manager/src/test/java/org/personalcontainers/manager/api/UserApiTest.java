@@ -167,6 +167,8 @@ class UserApiTest {
     }
 
     assertEquals(429, users.status(ANONYMOUS, login("anna", PASSWORD)));
+    Client browser = ANONYMOUS.with("x-requested-with", "fetch");
+    assertEquals(429, users.status(browser, BrowserSessionTest.passwordLogin()));
     users.fixture().advanceClock(Duration.ofMinutes(1));
     assertEquals(200, users.status(ANONYMOUS, login("anna", PASSWORD)));
   }

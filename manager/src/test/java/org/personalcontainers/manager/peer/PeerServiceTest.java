@@ -85,7 +85,8 @@ class PeerServiceTest {
                   keyHolder,
                   () -> lastPass,
                   (request, user) ->
-                      ServerResponse.text(200, node + " handled a request for " + user.name()),
+                      ServerResponse.text(200, node + " handled a request for " + user.name())
+                          .withCookie(Optional.of("a=b")),
                   connector,
                   logs::add),
               () -> Optional.of(config()));
@@ -214,6 +215,7 @@ class PeerServiceTest {
         two.service().forward(PI1, get(), new Caller("anna", UserRole.ADMIN, "local"));
     assertEquals(
         "pi1 handled a request for anna", new String(response.body(), StandardCharsets.UTF_8));
+    assertEquals(Optional.of("a=b"), response.cookie());
     assertThrows(
         ManagerPeers.NotForwardedException.class,
         () ->

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,6 +86,19 @@ class StreamingServerTest {
       }
       resume.countDown();
       RawClient.eventually("a finished stream frees its slot", this::isStreamServed);
+    }
+  }
+
+  @Test
+  void fileDoesNotCountAsStream() throws IOException {
+    ServerResponse.FileBody file = _ -> resume.await();
+    try (BoundedHttpServer _ = serve(LONG, file);
+        RawClient first = send(GET);
+        RawClient second = send(GET);
+        RawClient third = send(GET)) {
+      for (RawClient client : List.of(first, second, third)) {
+        assertEquals(200, RawClient.status(client.readUntil("\r\n")));
+      }
     }
   }
 

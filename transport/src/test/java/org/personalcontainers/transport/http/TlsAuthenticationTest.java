@@ -12,16 +12,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
@@ -57,6 +66,71 @@ class TlsAuthenticationTest {
             BoundedHttpClient.tls(server.address(), () -> client, new ExpectedPeer.AnyKey())) {
       assertEquals(200, httpClient.get("/", TIMEOUT).status());
       return peers.getLast();
+    }
+  }
+
+  @Test
+  void requestsOnlyClientCertificatesOfClusterCa() throws Exception {
+    TlsIdentity manager = cluster.member(CertificateRole.MANAGER, "pi2");
+    SSLContext browser = SSLContext.getInstance("TLSv1.3");
+    IssuerRecorder recorder = new IssuerRecorder();
+    browser.init(new KeyManager[] {recorder}, new TrustManager[] {new TrustAllManager()}, null);
+    try (BoundedHttpServer server = server(ClusterTls.of(manager));
+        SSLSocket socket =
+            (SSLSocket)
+                browser
+                    .getSocketFactory()
+                    .createSocket(ANY.getAddress(), server.address().getPort())) {
+      socket.startHandshake();
+      assertEquals(Set.of(manager.certificate().getIssuerX500Principal()), recorder.issuers);
+    }
+  }
+
+  /** Records the CAs that a server asks for, and presents no certificate. */
+  private static final class IssuerRecorder extends X509ExtendedKeyManager {
+    final Set<Principal> issuers = new HashSet<>();
+
+    @Override
+    public @Nullable String chooseClientAlias(
+        String[] types, Principal @Nullable [] requested, Socket socket) {
+      issuers.addAll(requested == null ? List.of() : List.of(requested));
+      return null;
+    }
+
+    @Override
+    public String[] getClientAliases(String type, Principal[] requested) {
+      return new String[0];
+    }
+
+    @Override
+    public String[] getServerAliases(String type, Principal[] requested) {
+      return new String[0];
+    }
+
+    @Override
+    public @Nullable String chooseServerAlias(String type, Principal[] requested, Socket socket) {
+      return null;
+    }
+
+    @Override
+    public X509Certificate[] getCertificateChain(String alias) {
+      return new X509Certificate[0];
+    }
+
+    @Override
+    public @Nullable PrivateKey getPrivateKey(String alias) {
+      return null;
+    }
+  }
+
+  @Test
+  void readsCertificateOnlyFromManagerOfCluster() throws IOException {
+    TlsIdentity manager = cluster.member(CertificateRole.MANAGER, "pi2");
+    ClusterTls client = ClusterTls.trusting(manager.caCertificate().orElseThrow());
+    try (BoundedHttpServer real = server(ClusterTls.of(manager));
+        BoundedHttpServer other = server(agent)) {
+      assertEquals(manager.certificate(), client.managerCertificate(real.address(), TIMEOUT));
+      assertThrows(IOException.class, () -> client.managerCertificate(other.address(), TIMEOUT));
     }
   }
 

@@ -289,6 +289,24 @@ class TlsServerAbuseTest {
   }
 
   @Test
+  void evictsAnonymousConnectionBeforeOlderOneWithToken() throws IOException {
+    RequestHandler trustsAll =
+        new RateLimitFilter(() -> 0, _ -> {}).wrap(_ -> ServerResponse.noContent(), _ -> true);
+    ServerLimits limits = new ServerLimits(2, 2, 1024, 4096, 1024, 8192, LONG, LONG, LONG, LONG);
+    try (BoundedHttpServer server = BoundedHttpServer.tls(ANY, () -> agent, limits, trustsAll);
+        BoundedHttpClient browser =
+            BoundedHttpClient.tls(
+                server.address(), () -> unauthenticated, new ExpectedPeer.AnyKey())) {
+      assertEquals(204, browser.get("/", LONG).status());
+      try (Socket anonymous = plain(server, InetAddress.ofLiteral("127.0.0.7"));
+          Socket _ = plain(server, InetAddress.ofLiteral("127.0.0.8"))) {
+        anonymous.setSoTimeout(20_000);
+        assertTrue(isClosed(anonymous));
+      }
+    }
+  }
+
+  @Test
   void appliesLowerBodyLimitToUnauthenticatedClients() throws IOException {
     try (BoundedHttpServer server = server(LONG, LONG);
         BoundedHttpClient client =
