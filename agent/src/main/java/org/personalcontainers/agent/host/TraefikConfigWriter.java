@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.host;
 
+import org.personalcontainers.core.cert.UiRoute;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -30,6 +31,11 @@ final class TraefikConfigWriter {
   private static final String WATCHED = DIRECTORY + "/dynamic";
 
   private static final String DYNAMIC_CONFIG = WATCHED + "/certificates.yml";
+  private static final String UI_CONFIG = WATCHED + "/ui.yml";
+
+  /** The input for HAProxy's configuration. */
+  private static final String UI_ROUTE = DIRECTORY + "/ui.json";
+
   private static final String SAVED_BUNDLE = "/var/lib/personal-containers/agent/ingress.json";
   private static final JsonCodec<CertificateBundle> CODEC =
       JsonCodec.stored(CertificateBundle.class);
@@ -143,12 +149,22 @@ final class TraefikConfigWriter {
     SortedMap<String, String> certificates = certificates(bundle);
     writeMissing(certificates);
     responder.serve(address, bundle.keyAuthorizations());
+    replace(UI_CONFIG, bundle.ui().map(TraefikUiConfig::render));
+    replace(UI_ROUTE, bundle.ui().map(route -> new String(JsonCodec.of(UiRoute.class).write(route), StandardCharsets.UTF_8)));
     String previous = files.read(DYNAMIC_CONFIG).orElse("");
     String config = renderConfig(bundle, address);
     if (!previous.equals(config)) {
       files.writePrivate(DYNAMIC_CONFIG, config);
     }
     removeUnused(certificates.keySet(), previous);
+  }
+
+  private void replace(String path, Optional<String> content) throws IOException {
+    if (content.isEmpty()) {
+      files.remove(path);
+    } else if (!files.read(path).equals(content)) {
+      files.writePrivate(path, content.get());
+    }
   }
 
   private static SortedMap<String, String> certificates(CertificateBundle bundle) {

@@ -60,9 +60,10 @@ record HaproxyConfigEndpoint(Path directory, RoutingSnapshotCache snapshots)
         "crt "
             + TlsIdentity.file(placeholder)
             + (certificates.isEmpty() ? "" : " crt-list " + list);
+    Optional<HaproxyUiBackend> ui = HaproxyUiBackend.load(directory);
     String routes =
         HaproxyConfigRenderer.render(
-            snapshot, options, find(CHALLENGE_SERVER, installed).stream().findFirst());
+            snapshot, options, find(CHALLENGE_SERVER, installed).stream().findFirst(), ui);
     String version =
         ContentHash.of((certificates + routes).getBytes(StandardCharsets.UTF_8)).value();
     if (loaded.equals(Optional.of(version))) {
@@ -71,6 +72,9 @@ record HaproxyConfigEndpoint(Path directory, RoutingSnapshotCache snapshots)
     if (Files.notExists(TlsIdentity.file(placeholder))) {
       TlsIdentity.selfSigned("placeholder.invalid").store(placeholder);
     }
+    if (ui.isPresent()) {
+ ui.get().writeCertificates();
+}
     new DurableFile(list)
         .write((String.join("\n", certificates) + "\n").getBytes(StandardCharsets.UTF_8));
     String global =

@@ -31,7 +31,11 @@ final class HaproxyConfigRenderer {
 
   private final StringBuilder text = new StringBuilder();
 
-  private HaproxyConfigRenderer() {}
+  private final Optional<HaproxyUiBackend> ui;
+
+  private HaproxyConfigRenderer(Optional<HaproxyUiBackend> ui) {
+ this.ui = ui;
+}
 
   /**
    * Renders the configuration.
@@ -40,8 +44,8 @@ final class HaproxyConfigRenderer {
    * @param challengeServer the address and port of the ACME challenge responder, if it is running
    */
   static String render(
-      RoutingSnapshot snapshot, String certificates, Optional<String> challengeServer) {
-    HaproxyConfigRenderer config = new HaproxyConfigRenderer();
+      RoutingSnapshot snapshot, String certificates, Optional<String> challengeServer, Optional<HaproxyUiBackend> ui) {
+    HaproxyConfigRenderer config = new HaproxyConfigRenderer(ui);
     config.text.append(
         """
       frontend web
@@ -61,6 +65,7 @@ final class HaproxyConfigRenderer {
     config.addFrontend(HaproxyRoute.PUBLIC, 443, certificates, backends);
     config.addFrontend(HaproxyRoute.INTERNAL, 8443, certificates, backends);
     backends.forEach(config::addBackend);
+    ui.ifPresent(backend -> config.text.append(backend.render()));
     return config.text.toString();
   }
 
@@ -140,6 +145,7 @@ final class HaproxyConfigRenderer {
         default_backend not-found
       """
             .formatted(name, port, certificates));
+    ui.ifPresent(backend -> line(backend.rule(name)));
     for (Backend backend : backends) {
       HaproxyRoute route = backend.route();
       if (route.entryPoints().contains(name)) {

@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.ingress;
 
+import java.util.Locale;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -17,6 +18,11 @@ final class ResponseFilter {
   private static final Pattern KEYWORD = Pattern.compile("[a-z]{1,32}");
   private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]{2,45}(/[0-9]{1,3})?");
 
+
+  /** Nine or more characters, in any of Go's notations. */
+  private static final Pattern LONG_NUMBER = Pattern.compile("[+0-9]\\w{8,}");
+
+  private static final String MAX_PRIORITY = "100000000";
   private static final String TRAEFIK_PREFIX = "traefik.";
   private static final String STACK_LABEL = "com.docker.stack.namespace";
 
@@ -55,10 +61,17 @@ final class ResponseFilter {
         .forEach(
             label -> {
               if (isAllowedLabel(label.getKey()) && label.getValue().isTextual()) {
-                labels.put(label.getKey(), label.getValue().textValue());
+                labels.put(label.getKey(), limitPriority(label.getKey(), label.getValue().textValue()));
               }
             });
     return labels;
+  }
+
+  /** Keeps routers from labels below the routes to the web UI and the ACME challenges. */
+  private static String limitPriority(String name, String value) {
+    return name.toLowerCase(Locale.ROOT).endsWith(".priority") && LONG_NUMBER.matcher(value).matches()
+        ? MAX_PRIORITY
+        : value;
   }
 
   private static boolean isAllowedLabel(String name) {

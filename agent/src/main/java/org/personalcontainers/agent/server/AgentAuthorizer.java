@@ -67,7 +67,7 @@ public final class AgentAuthorizer {
               Permission.OBSERVE, Permission.EXECUTE, Permission.METRICS, Permission.DIAGNOSE);
       case METRICS -> EnumSet.of(Permission.METRICS);
       case AGENT -> EnumSet.of(Permission.ROUTES);
-      case USER -> EnumSet.noneOf(Permission.class);
+      case USER, INGRESS -> EnumSet.noneOf(Permission.class);
     };
   }
 

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.cert;
 
+import java.util.Optional;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -11,10 +12,12 @@ import org.personalcontainers.core.spec.SortedCopies;
  *
  * @param certificates the certificates by name
  * @param keyAuthorizations the HTTP-01 challenge responses by token
+ * @param ui empty if the ingress does not serve the web UI
  */
 public record CertificateBundle(
     SortedMap<CertificateDomain, TlsCertificate> certificates,
-    SortedMap<ChallengeToken, String> keyAuthorizations) {
+    SortedMap<ChallengeToken, String> keyAuthorizations,
+ Optional<UiRoute> ui) {
   private static final int MAX_KEY_AUTHORIZATION_LENGTH = 300;
 
   public CertificateBundle {
@@ -27,13 +30,20 @@ public record CertificateBundle(
     }
   }
 
+  /** Creates a bundle without a route to the web UI. */
+  public CertificateBundle(
+      SortedMap<CertificateDomain, TlsCertificate> certificates,
+      SortedMap<ChallengeToken, String> keyAuthorizations) {
+    this(certificates, keyAuthorizations, Optional.empty());
+  }
+
   public static CertificateBundle none() {
     return new CertificateBundle(Collections.emptySortedMap(), Collections.emptySortedMap());
   }
 
   /** Returns the bundle without the temporary challenge responses. */
   public CertificateBundle withoutChallenges() {
-    return new CertificateBundle(certificates, Collections.emptySortedMap());
+    return new CertificateBundle(certificates, Collections.emptySortedMap(), ui);
   }
 
   /** Returns a hash that identifies the bundle and reveals nothing about the keys. */
@@ -49,6 +59,7 @@ public record CertificateBundle(
     keyAuthorizations.forEach(
         (token, keyAuthorization) ->
             all.append(token).append('=').append(keyAuthorization).append('\n'));
+    ui.ifPresent(route -> all.append(route.content().value()));
     return ContentHash.of(all.toString().getBytes(StandardCharsets.UTF_8));
   }
 

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.catalogue;
 
+import org.personalcontainers.lab.cluster.UiRouteClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -23,6 +24,8 @@ import org.personalcontainers.lab.real.RetryingCli;
 @RealNodes(1)
 class HaproxyOnNodesTest extends IngressContract {
   private static final String DOMAIN = LabIngress.DOMAIN;
+
+  private PebbleServer pebble;
 
   @Override
   protected void deployIngress() {
@@ -126,7 +129,7 @@ class HaproxyOnNodesTest extends IngressContract {
   @Order(24)
   void replacesPlaceholderWithAcmeCertificateWithoutFailedRequests() {
     assertTrue(certificate(DOMAIN).contains("placeholder.invalid"), certificate(DOMAIN));
-    PebbleServer pebble = PebbleServer.start(cluster, pi1, pi1);
+    pebble = PebbleServer.start(cluster, pi1, pi1);
     List<AvailabilityProbe> probes = startProbes();
     applyIngress(pebble.ingressSection());
     String verified = STATUS + " --no-insecure --cacert /root/root.pem";
@@ -162,6 +165,20 @@ class HaproxyOnNodesTest extends IngressContract {
 
   @Test
   @Order(27)
+  void servesApiAtClusterDomainOnSelectedEntryPoint() {
+    UiRouteClient client = new UiRouteClient(pi1, pi1);
+    String settings = pebble.ingressSection() + "  domain: lab.test\n  internal: {address: 127.0.0.1, challenge: http}\n";
+    applyIngress(settings + "  ui: public\n");
+    client.awaitServed("");
+    client.assertProxiesRequests();
+
+    applyIngress(settings + "  ui: internal\n");
+    client.awaitServed("--connect-to ::127.0.0.1:8443");
+    client.awaitWhoami("", "HTTP/2 404");
+  }
+
+  @Test
+  @Order(28)
   void switchesToTraefikOnlyAfterHaproxyIsStopped() {
     CommandResult rejected = pi1.run("pcctl", "stack", "deploy", "core", "--yes");
     assertNotEquals(0, rejected.exitCode());

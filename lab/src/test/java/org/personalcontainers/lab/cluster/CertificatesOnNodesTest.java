@@ -46,13 +46,18 @@ class CertificatesOnNodesTest {
     bootstrapper.writeJoinFiles();
     bootstrapper.bootstrap();
     pebble = PebbleServer.start(lab, pi1, lab.node("pi2"));
+    applyIngress("");
+    ingress.deploy(pi1);
+  }
+
+  private void applyIngress(String moreSettings) {
     pi1.shell(
         "{ pcctl cluster show --output yaml | sed '/^ingress:/,$d'; cat; } > /root/cluster.yml"
             + " <<'END'\n"
             + pebble.ingressSection()
+ + moreSettings
             + "END");
     runChecked("pcctl", "cluster", "apply", "--file", "/root/cluster.yml", "--yes");
-    ingress.deploy(pi1);
   }
 
   private void runChecked(String... arguments) {
@@ -241,5 +246,42 @@ class CertificatesOnNodesTest {
     pebble.resolveAllTo(nodes().get(1).address());
     runChecked("pcctl", "cert", "renew", MISDIRECTED);
     awaitRow(MISDIRECTED, "Valid");
+  }
+
+  @Test
+  @Order(8)
+  void servesApiAtClusterDomainUntilTurnedOff() {
+    UiRouteClient client = new UiRouteClient(pi1, lab.node("pi2"));
+    applyIngress("  domain: lab.test\n  ui: public\n");
+    awaitRow(UiRouteClient.HOST, "Valid", "3/3");
+    client.awaitServed("");
+    client.assertProxiesRequests();
+
+    pi1.shell("docker service update --detach --label-add 'traefik.http.routers.all.rule=PathPrefix(`/`)' --label-add traefik.http.routers.all.priority=0x7000000000000000 podinfo_app");
+    Await.until(TIMEOUT, "the app to get all other names", () -> pi1.run("curl", "-sk", "https://" + lab.node("pi2").address() + "/version").out().contains("6.9.2"));
+    String cookie = client.managerCookie();
+    for (int i = 0; i < 4; i++) {
+      assertTrue(client.curl("/v1/whoami", "").contains("browser"));
+      assertEquals(cookie, client.managerCookie());
+    }
+
+    for (RealNode node : nodes()) {
+      node.shell("systemctl stop " + MANAGER);
+      long start = System.nanoTime();
+      client.awaitServed("");
+      Duration failover = Duration.ofNanos(System.nanoTime() - start);
+      assertTrue(failover.toSeconds() < 15, "without " + node + ": " + failover);
+      node.shell("systemctl start " + MANAGER);
+      Await.until(TIMEOUT, node + " to start", () -> node.run("pcctl", "user", "ls").ok());
+    }
+
+    String settings = "  domain: lab.test\n  internal: {address: 127.0.0.1, challenge: http}\n";
+    String internal = "--connect-to ::127.0.0.1:8443";
+    applyIngress(settings + "  ui: internal\n");
+    client.awaitServed(internal);
+    client.awaitWhoami("", "Not Found");
+
+    applyIngress(settings + "  ui: off\n");
+    client.awaitWhoami(internal, "404 page not found");
   }
 }

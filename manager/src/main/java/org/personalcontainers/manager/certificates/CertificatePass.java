@@ -86,6 +86,7 @@ final class CertificatePass {
   /** Runs the pass. Throws {@link CertificatePassAbortedException} if it has to be aborted. */
   void run(SortedSet<CertificateDomain> required) throws InterruptedException {
     writer.refreshBundleHash();
+    UiRouteUpdater.update(input, writer);
     handleServerChange(required);
     CertificateRepository current = repository();
     for (CertificatePlanner.Action action :

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.certificates;
 
+import org.personalcontainers.core.cert.UiRoute;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.personalcontainers.manager.store.StoredDocument;
 /** Typed access to the stored certificates, ACME orders and ACME account. */
 public record CertificateRepository(SortedMap<DocumentName, StoredDocument> documents) {
   private static final DocumentName ACCOUNT = new DocumentName("acme-account");
+  private static final DocumentName UI_ROUTE = new DocumentName("ui-route");
   private static final String CERTIFICATE = "certificate";
   private static final String ORDER = "certificate-order";
   private static final String WILDCARD_PLACEHOLDER = "ALL";
@@ -28,6 +30,7 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
   private static final JsonCodec<CertificateRecord> CERTIFICATES =
       JsonCodec.stored(CertificateRecord.class);
   private static final JsonCodec<AcmeOrderRecord> ORDERS = JsonCodec.stored(AcmeOrderRecord.class);
+  private static final JsonCodec<UiRoute> UI_ROUTES = JsonCodec.stored(UiRoute.class);
 
   /** Returns the account at the given ACME server. */
   Optional<AcmeAccountRecord> account(URI directory) {
@@ -42,6 +45,10 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
   private Optional<AcmeAccountRecord> account() {
     return Optional.ofNullable(documents.get(ACCOUNT))
         .flatMap(document -> read(ACCOUNTS, document));
+  }
+
+  public Optional<UiRoute> uiRoute() {
+    return Optional.ofNullable(documents.get(UI_ROUTE)).flatMap(document -> read(UI_ROUTES, document));
   }
 
   public SortedMap<CertificateDomain, CertificateRecord> certificates() {
@@ -102,7 +109,7 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
           .placement()
           .ifPresent(placement -> challengeResponses.putAll(placement.challengeResponses()));
     }
-    return new CertificateBundle(installed, challengeResponses);
+    return new CertificateBundle(installed, challengeResponses, uiRoute());
   }
 
   /**
@@ -135,6 +142,10 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
 
   public DocumentWrite write(CertificateDomain name, AcmeOrderRecord order) {
     return put(document(ORDER, name), ORDERS.write(order));
+  }
+
+  List<DocumentWrite> writeUiRoute(Optional<UiRoute> route) {
+    return route.map(next -> List.of(put(UI_ROUTE, UI_ROUTES.write(next)))).orElseGet(() -> delete(UI_ROUTE));
   }
 
   List<DocumentWrite> deleteOrder(CertificateDomain name) {

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.certificates;
 
+import java.util.Optional;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +51,12 @@ public final class RequiredCertificates {
     return names;
   }
 
-  /** Returns the host names of running stacks, whether or not certificates are enabled. */
+  /** Returns the host names of running stacks and the web UI, whether or not certificates are enabled. */
   public static SortedSet<CertificateDomain> running(
       PlanningInput input, StackRepository stackRepository) {
-    return names(stacks(input, stackRepository), TraefikHostNames::of);
+    SortedSet<CertificateDomain> names = names(stacks(input, stackRepository), TraefikHostNames::of);
+    uiName(input).ifPresent(names::add);
+    return names;
   }
 
   /** Returns the host names that no running stack serves on a public entry point. */
@@ -64,7 +67,13 @@ public final class RequiredCertificates {
     if (!names.isEmpty()) {
       names.removeAll(names(stacks, TraefikHostNames::publicNames));
     }
+    boolean internalUi = input.spec().ingress().ui() == IngressSpec.Ui.INTERNAL;
+    uiName(input).ifPresent(internalUi ? names::add : names::remove);
     return names;
+  }
+
+  private static Optional<CertificateDomain> uiName(PlanningInput input) {
+    return input.spec().ingress().uiHost().map(host -> new CertificateDomain(host.value()));
   }
 
   private static List<CertificateDomain> wildcardNames(IngressSpec ingress) {

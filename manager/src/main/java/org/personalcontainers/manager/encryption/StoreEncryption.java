@@ -33,7 +33,8 @@ public final class StoreEncryption implements EncryptionKeyHolder {
           "registry",
           "certificate",
           "certificate-order",
-          "acme-account");
+          "ui-route",
+"acme-account");
 
   private final DocumentStore raw;
   private final EncryptionKeyring keyring;

@@ -147,7 +147,7 @@ public final class Manager implements AutoCloseable {
                 lifecycle::managerHealth,
                 routes,
                 new UnixGroups(paths.groupFile())));
-    BoundedHttpServer tlsServer = openPort(paths, self, api, routes);
+    BoundedHttpServer tlsServer = openPort(paths, self, lifecycle, api, routes);
     List<Thread> backgroundTasks =
         List.of(
             Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
@@ -210,18 +210,18 @@ public final class Manager implements AutoCloseable {
   }
 
   private static BoundedHttpServer openPort(
-      ManagerPaths paths, ManagerIdentity self, ManagerApi api, RequestHandler routes)
+      ManagerPaths paths, ManagerIdentity self, ClusterLifecycle lifecycle, ManagerApi api, RequestHandler routes)
       throws IOException {
     return BoundedHttpServer.tls(
         paths.apiAddress(),
         self::tls,
         ServerLimits.forDaemon().withBrowsers(),
         api.authenticator()::isMember,
-        RevocationFilter.withRateLimit(
+        new IngressProxyHandler(lifecycle, RevocationFilter.withRateLimit(
             new RateLimitFilter(System::nanoTime, Thread::sleep),
             api.authenticator()::isTrusted,
             self::revokedKeys,
-            new WebUiHandler("/ui", routes)));
+            new WebUiHandler("/ui", routes))));
   }
 
   private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {

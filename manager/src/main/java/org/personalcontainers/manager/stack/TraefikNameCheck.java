@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.stack;
 
+import org.personalcontainers.core.spec.DomainName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,8 +51,18 @@ public record TraefikNameCheck(
     if (!conflicts.isEmpty()) {
       throw conflictError(conflicts, suggestName(labelsByName(resolved.stack()).keySet()));
     }
+    state.spec().ingress().uiHost().ifPresent(host -> checkUiHost(host, resolved.stack()));
     new TraefikRuleCheck(others).check(resolved.stack(), ownRevisions);
     return resolved;
+  }
+
+  /** The route to the web UI has priority, so the stack would get no requests. */
+  private static void checkUiHost(DomainName host, RenderedStack stack) {
+    if (stack.compose().contains("Host(`" + host + "`)")) {
+      throw ApiException.invalidStack(
+          List.of("domain " + host + " is already used by the web UI"),
+          "use another domain, or set ingress.ui to off: pcctl cluster edit");
+    }
   }
 
   /** Returns all other stacks that are desired to run. */

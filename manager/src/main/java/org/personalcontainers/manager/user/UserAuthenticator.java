@@ -76,7 +76,7 @@ public record UserAuthenticator(UserRepository users) {
               .header(CALLER_HEADER)
               .map(value -> refresh(CALLER.read(Base64.getDecoder().decode(value))))
               .orElseGet(() -> Caller.manager(peer.name(), origin));
-      case AGENT, METRICS ->
+      case AGENT, METRICS, INGRESS ->
           throw new UserRequestException(
               ErrorCode.FORBIDDEN,
               "a certificate with role " + peer.role().label() + " cannot access this endpoint",
@@ -120,7 +120,7 @@ public record UserAuthenticator(UserRepository users) {
       case METRICS ->
           peer.name().equals(MetricsCertificate.NAME)
               || findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.METRICS).isPresent();
-      case AGENT, MANAGER -> false;
+      case AGENT, MANAGER, INGRESS -> false;
     };
   }
 

@@ -200,8 +200,8 @@ class ApiRolesTest {
   @ParameterizedTest
   @EnumSource(
       value = CertificateRole.class,
-      names = {"AGENT", "METRICS"})
-  void agentAndMetricsCertificatesGet403(CertificateRole role) throws InterruptedException {
+      names = {"AGENT", "METRICS", "INGRESS"})
+  void certificatesOfOtherComponentsGet403(CertificateRole role) throws InterruptedException {
     UserApiFixture users = new UserApiFixture("nothing-to-do");
     RemotePeer peer = new RemotePeer.Certified(role, "pi1", new KeyFingerprint("ab".repeat(32)));
     for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {

@@ -1,5 +1,12 @@
 package org.personalcontainers.manager.certificates;
 
+import org.personalcontainers.manager.store.DocumentContent;
+import org.personalcontainers.transport.identity.ClusterCa;
+import org.personalcontainers.core.ledger.ClusterId;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.core.spec.IngressSpec;
+import org.personalcontainers.core.cert.UiRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -50,6 +57,30 @@ final class CertificateControllerTest {
 
   private CertificateRecord certificate() {
     return Optional.ofNullable(cluster.repository().certificates().get(BLOG)).orElseThrow();
+  }
+
+  @Test
+  void routeToWebUiFollowsSpecAndManagers() throws InterruptedException {
+    DocumentContent ca = DocumentContent.of(ClusterCa.create(new ClusterId("test")).pem());
+    cluster.leader().commit(1, List.of(new DocumentWrite.Put(new DocumentName("authority"), DocumentWrite.ABSENT, ca)));
+    cluster.raftMembers.add(new NodeName("pi1"));
+    cluster.setUi(IngressSpec.Ui.PUBLIC);
+    runPass();
+    UiRoute first = cluster.repository().bundle().ui().orElseThrow();
+    assertEquals("[cluster.example.org]", cluster.repository().orders().keySet().toString());
+    runPass();
+    assertEquals(Optional.of(first), cluster.repository().uiRoute());
+
+    cluster.raftMembers.add(new NodeName("pi2"));
+    runPass();
+    UiRoute second = cluster.repository().uiRoute().orElseThrow();
+    assertEquals(cluster.raftMembers, second.managers().keySet());
+    assertNotEquals(first.client().key(), second.client().key());
+    assertEquals(Optional.of(cluster.repository().bundle().content()), cluster.state().certificateBundle());
+
+    cluster.setUi(IngressSpec.Ui.OFF);
+    runPass();
+    assertEquals(Optional.empty(), cluster.repository().bundle().ui());
   }
 
   @Test

@@ -1,5 +1,8 @@
 package org.personalcontainers.manager.certificates;
 
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.personalcontainers.core.spec.DomainName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,6 +50,7 @@ final class CertificateTestCluster {
 
   final InMemoryRaftGroup group = new InMemoryRaftGroup();
   final SortedMap<NodeName, Optional<ContentHash>> installedBundles = new TreeMap<>();
+  final SortedSet<NodeName> raftMembers = new TreeSet<>();
   final List<String> events = new ArrayList<>();
   Instant now = Instant.parse("2026-01-01T00:00:00Z");
   private DocumentStore leader = group.bootstrap(FIRST, new MemberAddress("192.168.1.11", 7673));
@@ -82,6 +86,13 @@ final class CertificateTestCluster {
 
   void setInternal(InternalIngress internal) {
     IngressSpec next = state().spec().ingress().toBuilder().internal(Optional.of(internal)).build();
+    ClusterSpec spec = with(state().spec(), next);
+    change(state -> new StateChangeRequest.Proposal.Accepted(state.withSpec(spec), List.of()));
+  }
+
+  void setUi(IngressSpec.Ui ui) {
+    IngressSpec next =
+        state().spec().ingress().toBuilder().domain(Optional.of(new DomainName("example.org"))).ui(ui).build();
     ClusterSpec spec = with(state().spec(), next);
     change(state -> new StateChangeRequest.Proposal.Accepted(state.withSpec(spec), List.of()));
   }
@@ -186,7 +197,7 @@ final class CertificateTestCluster {
   Optional<ReconcilePass> lastPass() {
     TreeMap<NodeName, Observation> observed = new TreeMap<>();
     installedBundles.forEach((node, content) -> observed.put(node, observation(node, content)));
-    PlanningInput input = state().planningInput(observed);
+    PlanningInput input = state().planningInput(observed, raftMembers);
     Plan plan = new Plan(List.of(), List.of());
     return Optional.of(new ReconcilePass(leader.role().term(), state(), input, plan, 0));
   }

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.core.cert.UiRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -92,6 +93,7 @@ final class StoredStateSamplesTest {
           json("stack", StackRevision.class),
           text("stack-file", GzipCodec::decode),
           json("stack-passwords", StackPasswords.Retained.class),
+          json("ui-route", UiRoute.class),
           json("user", UserRecord.class),
           json("vault", EncryptionMarker.class),
           json("volume-pins", VolumePins.StoredPins.class));

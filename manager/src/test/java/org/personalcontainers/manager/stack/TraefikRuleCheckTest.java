@@ -66,6 +66,15 @@ class TraefikRuleCheckTest {
   }
 
   @Test
+  void rejectsDomainOfWebUi() throws Exception {
+    fixture.applySpec("ingress: {domain: example.org, ui: public}\n");
+    ServerResponse response = deploy("ghost", "Host(`cluster.example.org`)", "");
+    assertEquals(
+        List.of("domain cluster.example.org is already used by the web UI"),
+        JsonCodec.of(ApiError.class).read(response.body()).problems());
+  }
+
+  @Test
   void acceptsOtherPathOtherPriorityAndOwnUpdate() throws InterruptedException {
     assertAccepted("ghost", BLOG + " && PathPrefix(`/news`)", "");
     assertAccepted("closed", BLOG, "priority: \"1000\"");

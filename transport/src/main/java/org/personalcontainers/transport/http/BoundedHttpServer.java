@@ -220,7 +220,7 @@ public final class BoundedHttpServer implements AutoCloseable {
     try {
       channel.bind(address, BACKLOG);
       Optional<TlsConnectionFactory> factory =
-          Optional.of(new TlsConnectionFactory(tls, handshakes));
+          Optional.of(new TlsConnectionFactory(tls, handshakes, handler::isProxy));
       return start(
           new BoundedHttpServer(channel, Optional.empty(), limits, factory, isMember, handler));
     } catch (IOException e) {

@@ -37,6 +37,13 @@ final class HandshakeRateLimiter {
     }
   }
 
+  /** Returns the token of a handshake that must not count against the address. */
+  synchronized void refund(InetAddress address) {
+    long now = nanos.getAsLong();
+    addresses.of(address, now).refund();
+    networks.of(AddressTokenBuckets.network(address), now).refund();
+  }
+
   /** Takes a token and returns zero, or returns the time until one is available. */
   private synchronized Duration tryAcquire(InetAddress address) {
     long now = nanos.getAsLong();

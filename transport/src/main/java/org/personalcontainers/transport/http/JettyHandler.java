@@ -1,5 +1,7 @@
 package org.personalcontainers.transport.http;
 
+import java.net.InetAddress;
+import org.personalcontainers.core.cert.UiRoute;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,6 +41,9 @@ import org.personalcontainers.transport.identity.RemotePeer;
 final class JettyHandler extends Handler.Abstract {
   /** The JDK copies each write to a native buffer and caches that buffer. */
   private static final int WRITE_CHUNK_BYTES = 16 * 1024;
+
+  /** Such a body needs no reservation, so slow uploads cannot block logins. */
+  private static final int SMALL_BODY_BYTES = 512;
 
   private static final List<String> METHODS = List.of("GET", "POST", "PUT", "DELETE");
 
@@ -97,6 +102,10 @@ final class JettyHandler extends Handler.Abstract {
           ErrorCode.METHOD_NOT_ALLOWED,
           "unsupported method; supported methods are " + String.join(", ", METHODS));
     }
+    if (connection.isProxy() && !readClientAddress(request, connection) && isHealthCheck(request)) {
+      respond(ServerResponse.noContent(), response, connection);
+      return;
+    }
     RequestTarget target = target(request.getHttpURI());
     Function<byte[], ServerRequest> withBody =
         body ->
@@ -113,7 +122,8 @@ final class JettyHandler extends Handler.Abstract {
     connection.setTrusted(member);
     int length = length(request, member ? limits.bodyBytes() : limits.unauthenticatedBodyBytes());
     Semaphore budget = member ? memberBodyBytes : unauthenticatedBodyBytes;
-    if (!budget.tryAcquire(length)) {
+    int reserved = length > SMALL_BODY_BYTES ? length : 0;
+    if (!budget.tryAcquire(reserved)) {
       throw new RejectedException(
           ErrorCode.UNAVAILABLE, "too many large requests in progress; try again later");
     }
@@ -124,8 +134,24 @@ final class JettyHandler extends Handler.Abstract {
       logIfRefused(connection, received, result.status());
       respond(result, response, connection);
     } finally {
-      budget.release(length);
+      budget.release(reserved);
     }
+  }
+
+  /** Only the last address is from the ingress. Returns false if there is none. */
+  private static boolean readClientAddress(Request request, ServerConnection connection) {
+    String list = String.join(",", request.getHeaders().getValuesList(HttpHeader.X_FORWARDED_FOR));
+    try {
+      connection.setOrigin(InetAddress.ofLiteral(list.substring(list.lastIndexOf(',') + 1).strip()));
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** The ingress would stop using a server whose health check is rate-limited. */
+  private static boolean isHealthCheck(Request request) {
+    return UiRoute.HEALTH_PATH.equals(request.getHttpURI().getPath());
   }
 
   /** Accepts only one form of each path, so that access rules cannot be bypassed. */

@@ -1,5 +1,6 @@
 package org.personalcontainers.transport.http;
 
+import org.personalcontainers.transport.identity.KeyFingerprint;
 /**
  * Handles requests, concurrently, on virtual threads. A handler can block but must limit the time
  * itself. It is interrupted when the server closes. Any other exception is a bug: the client gets
@@ -15,6 +16,14 @@ public interface RequestHandler {
    * must not block.
    */
   default boolean trusts(ServerRequest withoutBody) {
+    return false;
+  }
+
+  /**
+   * Returns whether the key of an ingress certificate is the current one. The limits per address
+   * then apply to the clients in X-Forwarded-For. Must not block.
+   */
+  default boolean isProxy(KeyFingerprint key) {
     return false;
   }
 }

@@ -45,9 +45,10 @@ final class ServerConnection {
   private final SocketChannel channel;
   private final ServerLimits limits;
   private final Consumer<ServerConnection> onClose;
-  private final Optional<InetAddress> origin;
   private final int port;
   private final CyclicTimeout deadline;
+  private volatile Optional<InetAddress> origin;
+  private volatile boolean proxy;
   private volatile RemotePeer peer = new RemotePeer.Anonymous();
   private volatile Phase phase = Phase.HANDSHAKE;
   private volatile boolean closed;
@@ -126,6 +127,20 @@ final class ServerConnection {
       release();
       super.onClose(cause);
     }
+  }
+
+  /** Returns whether the ingress opened this connection. */
+  boolean isProxy() {
+    return proxy;
+  }
+
+  void markProxy() {
+    proxy = true;
+  }
+
+  /** Attributes a connection of the ingress to the client of its current request. */
+  void setOrigin(InetAddress client) {
+    origin = Optional.of(client);
   }
 
   /** Returns the client's address, or empty on a Unix socket. */

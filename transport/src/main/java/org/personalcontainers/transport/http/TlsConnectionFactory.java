@@ -1,5 +1,9 @@
 package org.personalcontainers.transport.http;
 
+import java.util.function.Predicate;
+import org.personalcontainers.transport.identity.KeyFingerprint;
+import org.personalcontainers.transport.identity.RemotePeer;
+import org.personalcontainers.transport.identity.CertificateRole;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
@@ -24,11 +28,13 @@ import org.personalcontainers.transport.identity.ClusterTls;
 final class TlsConnectionFactory extends AbstractConnectionFactory {
   private final Supplier<ClusterTls> identity;
   private final HandshakeRateLimiter handshakes;
+  private final Predicate<KeyFingerprint> isProxy;
 
-  TlsConnectionFactory(Supplier<ClusterTls> identity, HandshakeRateLimiter handshakes) {
+  TlsConnectionFactory(Supplier<ClusterTls> identity, HandshakeRateLimiter handshakes, Predicate<KeyFingerprint> isProxy) {
     super("SSL");
     this.identity = identity;
     this.handshakes = handshakes;
+    this.isProxy = isProxy;
   }
 
   @Override
@@ -89,7 +95,7 @@ final class TlsConnectionFactory extends AbstractConnectionFactory {
     SslConnection secured =
         new SslConnection(
             connector.getByteBufferPool(), connector.getExecutor(), null, endPoint, engine);
-    secured.addHandshakeListener(new PeerIdentifier(ServerConnection.of(endPoint), tls));
+    secured.addHandshakeListener(new PeerIdentifier(ServerConnection.of(endPoint), tls, this));
     EndPoint decrypted = secured.getSslEndPoint();
     decrypted.setConnection(
         connector
@@ -98,12 +104,28 @@ final class TlsConnectionFactory extends AbstractConnectionFactory {
     return secured;
   }
 
-  private record PeerIdentifier(ServerConnection connection, ClusterTls tls)
+  /**
+   * The ingress stays anonymous, so that its certificate authenticates no request. It has its
+   * node's address and its own rate limit per client, so its handshakes are not counted.
+   */
+  private void identify(ServerConnection connection, RemotePeer peer) {
+    if (peer instanceof RemotePeer.Certified client && client.role() == CertificateRole.INGRESS) {
+      if (isProxy.test(client.fingerprint())) {
+        handshakes.refund(connection.origin().orElseThrow());
+        connection.markProxy();
+      }
+      connection.identify(new RemotePeer.Anonymous());
+    } else {
+      connection.identify(peer);
+    }
+  }
+
+  private record PeerIdentifier(ServerConnection connection, ClusterTls tls, TlsConnectionFactory factory)
       implements SslHandshakeListener {
     @Override
     public void handshakeSucceeded(Event event) throws SSLException {
       try {
-        connection.identify(tls.peer(event.getSSLEngine().getSession()));
+        factory.identify(connection, tls.peer(event.getSSLEngine().getSession()));
       } catch (RuntimeException e) {
         // Malformed certificates can cause unexpected exceptions, which Jetty would ignore.
         throw new SSLException("cannot identify the peer", e);

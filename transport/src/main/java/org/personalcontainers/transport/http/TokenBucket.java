@@ -24,6 +24,10 @@ final class TokenBucket {
   }
 
   /** Takes a token, which must be available. */
+  void refund() {
+    tokens++;
+  }
+
   void take() {
     tokens--;
   }

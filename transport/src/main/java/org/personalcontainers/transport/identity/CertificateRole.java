@@ -8,7 +8,9 @@ public enum CertificateRole {
   MANAGER,
   USER,
   /** Read access to metrics only. */
-  METRICS;
+  METRICS,
+  /** No access. Identifies the ingress, which passes on the addresses of its clients. */
+  INGRESS;
 
   /** Returns the lower-case name for use in messages. */
   public String label() {

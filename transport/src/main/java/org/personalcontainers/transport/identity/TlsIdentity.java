@@ -115,6 +115,11 @@ public final class TlsIdentity {
     return PemCodec.write(blocks);
   }
 
+  /** Returns only the private key in PEM. */
+  public String keyPem() {
+    return PemCodec.write(List.of(new PemCodec.Block(PemCodec.KEY, key.getEncoded())));
+  }
+
   /**
    * Parses the output of {@link #pem}. Throws only {@link InvalidCredentialException} for invalid
    * input.

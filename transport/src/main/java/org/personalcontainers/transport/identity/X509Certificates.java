@@ -97,7 +97,7 @@ final class X509Certificates {
   static List<String> usages(CertificateRole role) {
     return switch (role) {
       case AGENT, MANAGER -> List.of(SERVER_AUTH, CLIENT_AUTH);
-      case USER, METRICS -> List.of(CLIENT_AUTH);
+      case USER, METRICS, INGRESS -> List.of(CLIENT_AUTH);
     };
   }
 

@@ -1,0 +1,31 @@
+package org.personalcontainers.manager.server;
+
+import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.http.ServerRequest;
+import org.personalcontainers.transport.identity.KeyFingerprint;
+import org.personalcontainers.manager.certificates.CertificateRepository;
+import org.personalcontainers.transport.identity.CertificatePemCodec;
+
+/** Tells the server which key the ingress has. Requests pass through unchanged. */
+record IngressProxyHandler(ClusterAccess cluster, RequestHandler next) implements RequestHandler {
+  @Override
+  public ServerResponse handle(ServerRequest request) throws InterruptedException {
+    return next.handle(request);
+  }
+
+  @Override
+  public boolean trusts(ServerRequest withoutBody) {
+    return next.trusts(withoutBody);
+  }
+
+  @Override
+  public boolean isProxy(KeyFingerprint key) {
+    return new CertificateRepository(cluster.documents())
+        .uiRoute()
+        .map(route -> CertificatePemCodec.decode(route.client().chain()).getPublicKey())
+        .filter(current -> KeyFingerprint.of(current).equals(key))
+        .isPresent();
+  }
+}
