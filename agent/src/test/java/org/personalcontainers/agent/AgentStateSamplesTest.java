@@ -68,11 +68,12 @@ final class AgentStateSamplesTest {
         }
       }
     }
-    // Their files are not parsed, or are written by the operator.
+    // Their files are not parsed, are temporary, or are written by the operator.
     writers.removeAll(
         Set.of(
             "ClonedDiskCheck",
             "HaproxyConfigEndpoint",
+            "HaproxyUiBackend",
             "IncompleteSwarmInitDetector",
             "JoinFileLoader"));
     assertEquals(
