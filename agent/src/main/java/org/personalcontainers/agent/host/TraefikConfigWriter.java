@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.host;
 
-import org.personalcontainers.core.cert.UiRoute;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.TlsCertificate;
+import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
@@ -150,7 +150,13 @@ final class TraefikConfigWriter {
     writeMissing(certificates);
     responder.serve(address, bundle.keyAuthorizations());
     replace(UI_CONFIG, bundle.ui().map(TraefikUiConfig::render));
-    replace(UI_ROUTE, bundle.ui().map(route -> new String(JsonCodec.of(UiRoute.class).write(route), StandardCharsets.UTF_8)));
+    replace(
+        UI_ROUTE,
+        bundle
+            .ui()
+            .map(
+                route ->
+                    new String(JsonCodec.of(UiRoute.class).write(route), StandardCharsets.UTF_8)));
     String previous = files.read(DYNAMIC_CONFIG).orElse("");
     String config = renderConfig(bundle, address);
     if (!previous.equals(config)) {

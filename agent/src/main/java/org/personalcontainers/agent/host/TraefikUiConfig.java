@@ -1,6 +1,8 @@
 package org.personalcontainers.agent.host;
 
+import java.util.Set;
 import org.personalcontainers.core.cert.UiRoute;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 
 /** Renders Traefik's dynamic configuration for the route to the web UI. */
@@ -56,26 +58,6 @@ final class TraefikUiConfig {
               UiRoute.MAX_OPEN_REQUESTS,
               UiRoute.COOKIE);
 
-  /** Each manager is a service of its own, because a transport verifies only one server name. */
-  private static final String SERVICE =
-      """
-          cluster-ui-on-%1$s:
-            loadBalancer:
-              serversTransport: cluster-ui-on-%1$s
-              servers: [{url: "https://%2$s"}]
-              healthCheck: {path: %3$s, interval: %4$ds, timeout: 3s}
-      """;
-
-  private static final String TRANSPORT =
-      """
-          cluster-ui-on-%1$s:
-            serverName: "%1$s"
-            rootCAs: [%2$s]
-            certificates: [{certFile: %3$s, keyFile: %4$s}]
-            maxIdleConnsPerHost: 8
-            forwardingTimeouts: {dialTimeout: 1s, idleConnTimeout: 5s}
-      """;
-
   private TraefikUiConfig() {}
 
   /** Clients of the internal entry point share the agent's address, so they are not limited. */
@@ -84,16 +66,43 @@ final class TraefikUiConfig {
         new StringBuilder(
             route.internal()
                 ? ROUTERS.formatted(route.host(), "internal", "websecure", "")
-                : ROUTERS.formatted(route.host(), "websecure", "internal", "cluster-ui-rate, cluster-ui-open, "));
+                : ROUTERS.formatted(
+                    route.host(), "websecure", "internal", "cluster-ui-rate, cluster-ui-open, "));
     text.append(SHARED);
-    route.managers().keySet().forEach(node -> text.append("          - name: cluster-ui-on-" + node + "\n"));
-    route.managers().forEach((node, address) ->
-        text.append(SERVICE.formatted(node, UiRoute.endpoint(address), UiRoute.HEALTH_PATH, route.checkSeconds())));
+    Set<NodeName> managers = route.managers().keySet();
+    managers.forEach(node -> text.append("          - name: cluster-ui-on-" + node + "\n"));
+    route.managers().forEach((node, ip) -> text.append(service(node, ip, route.checkSeconds())));
     text.append("  serversTransports:\n");
-    for (NodeName node : route.managers().keySet()) {
-      text.append(TRANSPORT.formatted(node, quote(route.ca()), quote(route.client().chain()), quote(route.client().key().value())));
-    }
+    managers.forEach(node -> text.append(transport(node, route)));
     return text.toString();
+  }
+
+  /** Each manager is a service of its own, because a transport verifies only one server name. */
+  private static String service(NodeName node, IpAddress address, int checkSeconds) {
+    return """
+          cluster-ui-on-%1$s:
+            loadBalancer:
+              serversTransport: cluster-ui-on-%1$s
+              servers: [{url: "https://%2$s"}]
+              healthCheck: {path: %3$s, interval: %4$ds, timeout: 3s}
+      """
+        .formatted(node, UiRoute.endpoint(address), UiRoute.HEALTH_PATH, checkSeconds);
+  }
+
+  private static String transport(NodeName node, UiRoute route) {
+    return """
+          cluster-ui-on-%1$s:
+            serverName: "%1$s"
+            rootCAs: [%2$s]
+            certificates: [{certFile: %3$s, keyFile: %4$s}]
+            maxIdleConnsPerHost: 8
+            forwardingTimeouts: {dialTimeout: 1s, idleConnTimeout: 5s}
+      """
+        .formatted(
+            node,
+            quote(route.ca()),
+            quote(route.client().chain()),
+            quote(route.client().key().value()));
   }
 
   private static String quote(String pem) {

@@ -73,8 +73,8 @@ record HaproxyConfigEndpoint(Path directory, RoutingSnapshotCache snapshots)
       TlsIdentity.selfSigned("placeholder.invalid").store(placeholder);
     }
     if (ui.isPresent()) {
- ui.get().writeCertificates();
-}
+      ui.get().writeCertificates();
+    }
     new DurableFile(list)
         .write((String.join("\n", certificates) + "\n").getBytes(StandardCharsets.UTF_8));
     String global =

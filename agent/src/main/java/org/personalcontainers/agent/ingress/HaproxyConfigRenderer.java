@@ -34,8 +34,8 @@ final class HaproxyConfigRenderer {
   private final Optional<HaproxyUiBackend> ui;
 
   private HaproxyConfigRenderer(Optional<HaproxyUiBackend> ui) {
- this.ui = ui;
-}
+    this.ui = ui;
+  }
 
   /**
    * Renders the configuration.
@@ -44,7 +44,10 @@ final class HaproxyConfigRenderer {
    * @param challengeServer the address and port of the ACME challenge responder, if it is running
    */
   static String render(
-      RoutingSnapshot snapshot, String certificates, Optional<String> challengeServer, Optional<HaproxyUiBackend> ui) {
+      RoutingSnapshot snapshot,
+      String certificates,
+      Optional<String> challengeServer,
+      Optional<HaproxyUiBackend> ui) {
     HaproxyConfigRenderer config = new HaproxyConfigRenderer(ui);
     config.text.append(
         """

@@ -1,13 +1,13 @@
 package org.personalcontainers.agent.ingress;
 
-import org.personalcontainers.core.cert.UiRoute;
-import java.nio.file.Path;
-import java.util.Optional;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.personalcontainers.transport.disk.DurableFile;
-import org.personalcontainers.core.json.JsonCodec;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.core.compose.HaproxyRoute;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.transport.disk.DurableFile;
 
 /**
  * HAProxy's route to the web UI.
@@ -41,7 +41,8 @@ record HaproxyUiBackend(UiRoute route, Path directory) {
   /** Takes the name on both entry points, because browsers send cookies to every port of a host. */
   String rule(String entryPoint) {
     boolean served = entryPoint.equals(HaproxyRoute.INTERNAL) == route.internal();
-    return "  use_backend %s if { var(txn.host) -m str %s }".formatted(served ? NAME : "not-found", route.host());
+    return "  use_backend %s if { var(txn.host) -m str %s }"
+        .formatted(served ? NAME : "not-found", route.host());
   }
 
   /**
@@ -63,9 +64,21 @@ record HaproxyUiBackend(UiRoute route, Path directory) {
         default-server ssl verify required ca-file %s crt %s pool-max-conn 8
         default-server check no-check-ssl inter %ds fastinter 1s rise 1 fall 2 on-marked-down shutdown-sessions
       """
-            .formatted(route.content().value(), NAME, UiRoute.COOKIE, UiRoute.HSTS_SECONDS, caFile(), clientFile(), route.checkSeconds()));
-    route.managers().forEach((node, address) ->
-        text.append("  server %1$s %2$s cookie %1$s verifyhost %1$s\n".formatted(node, UiRoute.endpoint(address))));
+            .formatted(
+                route.content().value(),
+                NAME,
+                UiRoute.COOKIE,
+                UiRoute.HSTS_SECONDS,
+                caFile(),
+                clientFile(),
+                route.checkSeconds()));
+    route
+        .managers()
+        .forEach(
+            (node, address) ->
+                text.append(
+                    "  server %1$s %2$s cookie %1$s verifyhost %1$s\n"
+                        .formatted(node, UiRoute.endpoint(address))));
     // Clients of the internal entry point share the agent's address.
     if (!route.internal()) {
       text.append(
@@ -74,7 +87,10 @@ record HaproxyUiBackend(UiRoute route, Path directory) {
           http-request track-sc0 src
           http-request deny deny_status 429 if { sc_conn_cur(0) gt %d } || { sc_http_req_rate(0) gt %d }
         """
-              .formatted(UiRoute.REQUEST_BURST / UiRoute.REQUESTS_PER_SECOND, UiRoute.MAX_OPEN_REQUESTS, UiRoute.REQUEST_BURST));
+              .formatted(
+                  UiRoute.REQUEST_BURST / UiRoute.REQUESTS_PER_SECOND,
+                  UiRoute.MAX_OPEN_REQUESTS,
+                  UiRoute.REQUEST_BURST));
     }
     return text.toString();
   }

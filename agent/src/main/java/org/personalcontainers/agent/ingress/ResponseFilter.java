@@ -1,10 +1,10 @@
 package org.personalcontainers.agent.ingress;
 
-import java.util.Locale;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -17,7 +17,6 @@ final class ResponseFilter {
   private static final Pattern NAME = Pattern.compile("[0-9A-Za-z][0-9A-Za-z_.-]{0,254}");
   private static final Pattern KEYWORD = Pattern.compile("[a-z]{1,32}");
   private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]{2,45}(/[0-9]{1,3})?");
-
 
   /** Nine or more characters, in any of Go's notations. */
   private static final Pattern LONG_NUMBER = Pattern.compile("[+0-9]\\w{8,}");
@@ -61,7 +60,8 @@ final class ResponseFilter {
         .forEach(
             label -> {
               if (isAllowedLabel(label.getKey()) && label.getValue().isTextual()) {
-                labels.put(label.getKey(), limitPriority(label.getKey(), label.getValue().textValue()));
+                labels.put(
+                    label.getKey(), limitPriority(label.getKey(), label.getValue().textValue()));
               }
             });
     return labels;
@@ -69,7 +69,8 @@ final class ResponseFilter {
 
   /** Keeps routers from labels below the routes to the web UI and the ACME challenges. */
   private static String limitPriority(String name, String value) {
-    return name.toLowerCase(Locale.ROOT).endsWith(".priority") && LONG_NUMBER.matcher(value).matches()
+    return name.toLowerCase(Locale.ROOT).endsWith(".priority")
+            && LONG_NUMBER.matcher(value).matches()
         ? MAX_PRIORITY
         : value;
   }

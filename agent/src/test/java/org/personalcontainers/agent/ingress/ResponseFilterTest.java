@@ -2,10 +2,10 @@ package org.personalcontainers.agent.ingress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResponseFilterTest {
   @ParameterizedTest
@@ -19,6 +19,7 @@ class ResponseFilterTest {
     String label = "traefik.http.routers.app." + option;
     ObjectNode service = JsonNodeFactory.instance.objectNode();
     service.putObject("Spec").putObject("Labels").put(label, value);
-    assertEquals(expected, ResponseFilter.service(service).path("Spec").path("Labels").path(label).asText());
+    assertEquals(
+        expected, ResponseFilter.service(service).path("Spec").path("Labels").path(label).asText());
   }
 }

@@ -1,8 +1,8 @@
 package org.personalcontainers.core.cert;
 
-import java.util.Optional;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -17,7 +17,7 @@ import org.personalcontainers.core.spec.SortedCopies;
 public record CertificateBundle(
     SortedMap<CertificateDomain, TlsCertificate> certificates,
     SortedMap<ChallengeToken, String> keyAuthorizations,
- Optional<UiRoute> ui) {
+    Optional<UiRoute> ui) {
   private static final int MAX_KEY_AUTHORIZATION_LENGTH = 300;
 
   public CertificateBundle {

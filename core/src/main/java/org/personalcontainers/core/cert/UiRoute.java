@@ -1,12 +1,12 @@
 package org.personalcontainers.core.cert;
 
-import java.util.SortedMap;
 import java.nio.charset.StandardCharsets;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SortedCopies;
+import java.util.SortedMap;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SortedCopies;
 
 /**
  * The ingress route to the web UI and the API of the managers.
@@ -49,7 +49,8 @@ public record UiRoute(
 
   /** Returns a hash of all components. The client's certificate identifies its key. */
   public ContentHash content() {
-    String all = "%s %s %s %d %s%s".formatted(host, internal, managers, checkSeconds, ca, client.chain());
+    String all =
+        "%s %s %s %d %s%s".formatted(host, internal, managers, checkSeconds, ca, client.chain());
     return ContentHash.of(all.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -82,7 +82,12 @@ record PackageDependencies(String root) {
                   "manager.user")),
           Map.entry(
               "manager.certificates",
-              Set.of("manager.events", "manager.join", "manager.reconciler", "manager.stack", "manager.store")),
+              Set.of(
+                  "manager.events",
+                  "manager.join",
+                  "manager.reconciler",
+                  "manager.stack",
+                  "manager.store")),
           Map.entry(
               "manager.metrics",
               Set.of(

@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.catalogue;
 
-import org.personalcontainers.lab.cluster.UiRouteClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -15,6 +14,7 @@ import org.personalcontainers.lab.cluster.IngressContract;
 import org.personalcontainers.lab.cluster.LabIngress;
 import org.personalcontainers.lab.cluster.PebbleServer;
 import org.personalcontainers.lab.cluster.ProbeConnection;
+import org.personalcontainers.lab.cluster.UiRouteClient;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealNodes;
@@ -25,7 +25,7 @@ import org.personalcontainers.lab.real.RetryingCli;
 class HaproxyOnNodesTest extends IngressContract {
   private static final String DOMAIN = LabIngress.DOMAIN;
 
-  private PebbleServer pebble;
+  private String acmeSection = "";
 
   @Override
   protected void deployIngress() {
@@ -129,9 +129,9 @@ class HaproxyOnNodesTest extends IngressContract {
   @Order(24)
   void replacesPlaceholderWithAcmeCertificateWithoutFailedRequests() {
     assertTrue(certificate(DOMAIN).contains("placeholder.invalid"), certificate(DOMAIN));
-    pebble = PebbleServer.start(cluster, pi1, pi1);
+    acmeSection = PebbleServer.start(cluster, pi1, pi1).ingressSection();
     List<AvailabilityProbe> probes = startProbes();
-    applyIngress(pebble.ingressSection());
+    applyIngress(acmeSection);
     String verified = STATUS + " --no-insecure --cacert /root/root.pem";
     Await.until(TIMEOUT, "a certificate", () -> curl(DOMAIN, "/", verified).equals("200"));
     String first = certificate(DOMAIN);
@@ -167,7 +167,8 @@ class HaproxyOnNodesTest extends IngressContract {
   @Order(27)
   void servesApiAtClusterDomainOnSelectedEntryPoint() {
     UiRouteClient client = new UiRouteClient(pi1, pi1);
-    String settings = pebble.ingressSection() + "  domain: lab.test\n  internal: {address: 127.0.0.1, challenge: http}\n";
+    String settings =
+        acmeSection + "  domain: lab.test\n  internal: {address: 127.0.0.1, challenge: http}\n";
     applyIngress(settings + "  ui: public\n");
     client.awaitServed("");
     client.assertProxiesRequests();

@@ -55,7 +55,7 @@ class CertificatesOnNodesTest {
         "{ pcctl cluster show --output yaml | sed '/^ingress:/,$d'; cat; } > /root/cluster.yml"
             + " <<'END'\n"
             + pebble.ingressSection()
- + moreSettings
+            + moreSettings
             + "END");
     runChecked("pcctl", "cluster", "apply", "--file", "/root/cluster.yml", "--yes");
   }
@@ -257,8 +257,15 @@ class CertificatesOnNodesTest {
     client.awaitServed("");
     client.assertProxiesRequests();
 
-    pi1.shell("docker service update --detach --label-add 'traefik.http.routers.all.rule=PathPrefix(`/`)' --label-add traefik.http.routers.all.priority=0x7000000000000000 podinfo_app");
-    Await.until(TIMEOUT, "the app to get all other names", () -> pi1.run("curl", "-sk", "https://" + lab.node("pi2").address() + "/version").out().contains("6.9.2"));
+    pi1.shell(
+        "docker service update --detach --label-add 'traefik.http.routers.all.rule=PathPrefix(`/`)' --label-add traefik.http.routers.all.priority=0x7000000000000000 podinfo_app");
+    Await.until(
+        TIMEOUT,
+        "the app to get all other names",
+        () ->
+            pi1.run("curl", "-sk", "https://" + lab.node("pi2").address() + "/version")
+                .out()
+                .contains("6.9.2"));
     String cookie = client.managerCookie();
     for (int i = 0; i < 4; i++) {
       assertTrue(client.curl("/v1/whoami", "").contains("browser"));

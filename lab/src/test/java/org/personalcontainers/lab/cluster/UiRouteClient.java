@@ -3,8 +3,8 @@ package org.personalcontainers.lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
-import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.Await;
+import org.personalcontainers.lab.real.RealNode;
 
 /** Sends requests with a token to the web UI's name, and keeps cookies like a browser. */
 public final class UiRouteClient {
@@ -20,7 +20,8 @@ public final class UiRouteClient {
     this.client = client;
     this.ingress = ingress;
     client.shell("pcctl user add browser --role viewer");
-    token = client.shell("pcctl token create --user browser | sed -n 's/.*PCCTL_TOKEN=//p'").strip();
+    token =
+        client.shell("pcctl token create --user browser | sed -n 's/.*PCCTL_TOKEN=//p'").strip();
   }
 
   /** Returns the response with its headers, or nothing if the certificate is not valid. */
@@ -32,7 +33,10 @@ public final class UiRouteClient {
   }
 
   public void awaitWhoami(String options, String expected) {
-    Await.until(TIMEOUT, "a response with " + expected, () -> curl("/v1/whoami", options).contains(expected));
+    Await.until(
+        TIMEOUT,
+        "a response with " + expected,
+        () -> curl("/v1/whoami", options).contains(expected));
   }
 
   public void awaitServed(String options) {
@@ -49,7 +53,10 @@ public final class UiRouteClient {
     String response = curl("/v1/whoami", "-H 'X-Forwarded-For: 192.0.2.1'");
     assertTrue(response.contains("\"origin\":\"" + client.address() + "\""), response);
     assertTrue(response.contains("strict-transport-security: max-age=15552000"), response);
-    String anonymous = client.shell("curl -ski --resolve %1$s:443:%2$s https://%1$s/v1/whoami".formatted(HOST, ingress.address()));
+    String anonymous =
+        client.shell(
+            "curl -ski --resolve %1$s:443:%2$s https://%1$s/v1/whoami"
+                .formatted(HOST, ingress.address()));
     assertTrue(anonymous.startsWith("HTTP/2 401"), anonymous);
 
     // The stream stays open, so a proxy that buffers it sends nothing before curl's timeout.

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.certificates;
 
-import org.personalcontainers.core.cert.UiRoute;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.ChallengeToken;
 import org.personalcontainers.core.cert.TlsCertificate;
+import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.reconciler.ClusterState;
@@ -48,7 +48,8 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
   }
 
   public Optional<UiRoute> uiRoute() {
-    return Optional.ofNullable(documents.get(UI_ROUTE)).flatMap(document -> read(UI_ROUTES, document));
+    return Optional.ofNullable(documents.get(UI_ROUTE))
+        .flatMap(document -> read(UI_ROUTES, document));
   }
 
   public SortedMap<CertificateDomain, CertificateRecord> certificates() {
@@ -145,7 +146,9 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
   }
 
   List<DocumentWrite> writeUiRoute(Optional<UiRoute> route) {
-    return route.map(next -> List.of(put(UI_ROUTE, UI_ROUTES.write(next)))).orElseGet(() -> delete(UI_ROUTE));
+    return route
+        .map(next -> List.of(put(UI_ROUTE, UI_ROUTES.write(next))))
+        .orElseGet(() -> delete(UI_ROUTE));
   }
 
   List<DocumentWrite> deleteOrder(CertificateDomain name) {

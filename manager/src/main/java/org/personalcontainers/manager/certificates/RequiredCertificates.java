@@ -1,9 +1,9 @@
 package org.personalcontainers.manager.certificates;
 
-import java.util.Optional;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -51,10 +51,14 @@ public final class RequiredCertificates {
     return names;
   }
 
-  /** Returns the host names of running stacks and the web UI, whether or not certificates are enabled. */
+  /**
+   * Returns the host names of running stacks and the web UI, whether or not certificates are
+   * enabled.
+   */
   public static SortedSet<CertificateDomain> running(
       PlanningInput input, StackRepository stackRepository) {
-    SortedSet<CertificateDomain> names = names(stacks(input, stackRepository), TraefikHostNames::of);
+    SortedSet<CertificateDomain> names =
+        names(stacks(input, stackRepository), TraefikHostNames::of);
     uiName(input).ifPresent(names::add);
     return names;
   }

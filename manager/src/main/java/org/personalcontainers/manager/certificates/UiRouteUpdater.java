@@ -1,21 +1,21 @@
 package org.personalcontainers.manager.certificates;
 
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.security.cert.X509Certificate;
-import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.cert.PrivateKeyPem;
+import org.personalcontainers.core.cert.TlsCertificate;
 import org.personalcontainers.core.cert.UiRoute;
-import org.personalcontainers.transport.identity.ClusterCa;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.IngressSpec;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
-import org.personalcontainers.core.cert.TlsCertificate;
-import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.transport.identity.TlsIdentity;
 import org.personalcontainers.transport.identity.CertificateRole;
-import org.personalcontainers.core.cert.PrivateKeyPem;
+import org.personalcontainers.transport.identity.ClusterCa;
+import org.personalcontainers.transport.identity.TlsIdentity;
 
 /** Keeps the stored route to the web UI in line with the spec and the Raft members. */
 final class UiRouteUpdater {
@@ -65,6 +65,7 @@ final class UiRouteUpdater {
     TlsIdentity key = TlsIdentity.selfSigned("ingress");
     X509Certificate certificate =
         ca.issue(key.publicKey(), CertificateRole.INGRESS, "ingress", ClusterCa.NO_EXPIRY);
-    return new TlsCertificate(CertificatePemCodec.encode(certificate), new PrivateKeyPem(key.keyPem()));
+    return new TlsCertificate(
+        CertificatePemCodec.encode(certificate), new PrivateKeyPem(key.keyPem()));
   }
 }

@@ -34,7 +34,7 @@ public final class StoreEncryption implements EncryptionKeyHolder {
           "certificate",
           "certificate-order",
           "ui-route",
-"acme-account");
+          "acme-account");
 
   private final DocumentStore raw;
   private final EncryptionKeyring keyring;

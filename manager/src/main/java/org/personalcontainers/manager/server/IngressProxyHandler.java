@@ -1,14 +1,14 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.manager.certificates.CertificateRepository;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.identity.KeyFingerprint;
-import org.personalcontainers.manager.certificates.CertificateRepository;
+import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
+import org.personalcontainers.transport.identity.KeyFingerprint;
 
-/** Tells the server which key the ingress has. Requests pass through unchanged. */
+/** Recognizes the current key of the ingress. Requests pass through unchanged. */
 record IngressProxyHandler(ClusterAccess cluster, RequestHandler next) implements RequestHandler {
   @Override
   public ServerResponse handle(ServerRequest request) throws InterruptedException {

@@ -210,18 +210,24 @@ public final class Manager implements AutoCloseable {
   }
 
   private static BoundedHttpServer openPort(
-      ManagerPaths paths, ManagerIdentity self, ClusterLifecycle lifecycle, ManagerApi api, RequestHandler routes)
+      ManagerPaths paths,
+      ManagerIdentity self,
+      ClusterLifecycle lifecycle,
+      ManagerApi api,
+      RequestHandler routes)
       throws IOException {
     return BoundedHttpServer.tls(
         paths.apiAddress(),
         self::tls,
         ServerLimits.forDaemon().withBrowsers(),
         api.authenticator()::isMember,
-        new IngressProxyHandler(lifecycle, RevocationFilter.withRateLimit(
-            new RateLimitFilter(System::nanoTime, Thread::sleep),
-            api.authenticator()::isTrusted,
-            self::revokedKeys,
-            new WebUiHandler("/ui", routes))));
+        new IngressProxyHandler(
+            lifecycle,
+            RevocationFilter.withRateLimit(
+                new RateLimitFilter(System::nanoTime, Thread::sleep),
+                api.authenticator()::isTrusted,
+                self::revokedKeys,
+                new WebUiHandler("/ui", routes))));
   }
 
   private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.stack;
 
-import org.personalcontainers.core.spec.DomainName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +17,7 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.reconciler.ClusterState;

@@ -1,12 +1,5 @@
 package org.personalcontainers.manager.certificates;
 
-import org.personalcontainers.manager.store.DocumentContent;
-import org.personalcontainers.transport.identity.ClusterCa;
-import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.manager.store.DocumentWrite;
-import org.personalcontainers.manager.store.DocumentName;
-import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.cert.UiRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -21,11 +14,18 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.acme.AcmeRequest;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.cert.CertificateDomain;
+import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.EmailAddress;
+import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.encryption.StoreEncryption;
+import org.personalcontainers.manager.store.DocumentContent;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.transport.identity.ClusterCa;
 
 /** Tests certificate orders with an in-memory store, a fake ACME server and fake nodes. */
 final class CertificateControllerTest {
@@ -62,7 +62,12 @@ final class CertificateControllerTest {
   @Test
   void routeToWebUiFollowsSpecAndManagers() throws InterruptedException {
     DocumentContent ca = DocumentContent.of(ClusterCa.create(new ClusterId("test")).pem());
-    cluster.leader().commit(1, List.of(new DocumentWrite.Put(new DocumentName("authority"), DocumentWrite.ABSENT, ca)));
+    cluster
+        .leader()
+        .commit(
+            1,
+            List.of(
+                new DocumentWrite.Put(new DocumentName("authority"), DocumentWrite.ABSENT, ca)));
     cluster.raftMembers.add(new NodeName("pi1"));
     cluster.setUi(IngressSpec.Ui.PUBLIC);
     runPass();
@@ -76,7 +81,8 @@ final class CertificateControllerTest {
     UiRoute second = cluster.repository().uiRoute().orElseThrow();
     assertEquals(cluster.raftMembers, second.managers().keySet());
     assertNotEquals(first.client().key(), second.client().key());
-    assertEquals(Optional.of(cluster.repository().bundle().content()), cluster.state().certificateBundle());
+    assertEquals(
+        Optional.of(cluster.repository().bundle().content()), cluster.state().certificateBundle());
 
     cluster.setUi(IngressSpec.Ui.OFF);
     runPass();

@@ -1,15 +1,14 @@
 package org.personalcontainers.manager.certificates;
 
-import java.util.SortedSet;
-import java.util.TreeSet;
-import org.personalcontainers.core.spec.DomainName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -21,6 +20,7 @@ import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.DnsSpec;
+import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InternalIngress;
@@ -92,7 +92,10 @@ final class CertificateTestCluster {
 
   void setUi(IngressSpec.Ui ui) {
     IngressSpec next =
-        state().spec().ingress().toBuilder().domain(Optional.of(new DomainName("example.org"))).ui(ui).build();
+        state().spec().ingress().toBuilder()
+            .domain(Optional.of(new DomainName("example.org")))
+            .ui(ui)
+            .build();
     ClusterSpec spec = with(state().spec(), next);
     change(state -> new StateChangeRequest.Proposal.Accepted(state.withSpec(spec), List.of()));
   }

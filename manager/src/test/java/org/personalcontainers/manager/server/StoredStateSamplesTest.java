@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.core.cert.UiRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.JsonText;

@@ -1,10 +1,9 @@
 package org.personalcontainers.transport.http;
 
-import java.net.InetAddress;
-import org.personalcontainers.core.cert.UiRoute;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
@@ -31,6 +30,7 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.UrlEncoded;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.ServerConnection.Phase;
 import org.personalcontainers.transport.identity.RemotePeer;
@@ -142,7 +142,8 @@ final class JettyHandler extends Handler.Abstract {
   private static boolean readClientAddress(Request request, ServerConnection connection) {
     String list = String.join(",", request.getHeaders().getValuesList(HttpHeader.X_FORWARDED_FOR));
     try {
-      connection.setOrigin(InetAddress.ofLiteral(list.substring(list.lastIndexOf(',') + 1).strip()));
+      connection.setOrigin(
+          InetAddress.ofLiteral(list.substring(list.lastIndexOf(',') + 1).strip()));
       return true;
     } catch (IllegalArgumentException e) {
       return false;

@@ -29,7 +29,8 @@ final class OpenConnections {
   /** Returns false if a limit is reached. Only the accepting thread calls this. */
   boolean add(ServerConnection connection) {
     Optional<InetAddress> origin = connection.origin();
-    long fromOrigin = open.stream().filter(other -> !other.isProxy() && other.origin().equals(origin)).count();
+    long fromOrigin =
+        open.stream().filter(other -> !other.isProxy() && other.origin().equals(origin)).count();
     if (origin.isPresent() && fromOrigin >= limits.connectionsPerAddress()) {
       return false;
     }

@@ -1,6 +1,7 @@
 package org.personalcontainers.transport.http;
 
 import org.personalcontainers.transport.identity.KeyFingerprint;
+
 /**
  * Handles requests, concurrently, on virtual threads. A handler can block but must limit the time
  * itself. It is interrupted when the server closes. Any other exception is a bug: the client gets

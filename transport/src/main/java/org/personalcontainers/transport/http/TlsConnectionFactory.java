@@ -1,11 +1,8 @@
 package org.personalcontainers.transport.http;
 
-import java.util.function.Predicate;
-import org.personalcontainers.transport.identity.KeyFingerprint;
-import org.personalcontainers.transport.identity.RemotePeer;
-import org.personalcontainers.transport.identity.CertificateRole;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -19,7 +16,10 @@ import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.util.BufferUtil;
 import org.personalcontainers.transport.acceptor.RefusalLog;
+import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
+import org.personalcontainers.transport.identity.KeyFingerprint;
+import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Puts TLS 1.3 in front of HTTP. Unlike Jetty's factory, it limits the rate of handshakes and uses
@@ -30,7 +30,10 @@ final class TlsConnectionFactory extends AbstractConnectionFactory {
   private final HandshakeRateLimiter handshakes;
   private final Predicate<KeyFingerprint> isProxy;
 
-  TlsConnectionFactory(Supplier<ClusterTls> identity, HandshakeRateLimiter handshakes, Predicate<KeyFingerprint> isProxy) {
+  TlsConnectionFactory(
+      Supplier<ClusterTls> identity,
+      HandshakeRateLimiter handshakes,
+      Predicate<KeyFingerprint> isProxy) {
     super("SSL");
     this.identity = identity;
     this.handshakes = handshakes;
@@ -120,7 +123,8 @@ final class TlsConnectionFactory extends AbstractConnectionFactory {
     }
   }
 
-  private record PeerIdentifier(ServerConnection connection, ClusterTls tls, TlsConnectionFactory factory)
+  private record PeerIdentifier(
+      ServerConnection connection, ClusterTls tls, TlsConnectionFactory factory)
       implements SslHandshakeListener {
     @Override
     public void handshakeSucceeded(Event event) throws SSLException {

@@ -10,37 +10,41 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
 import org.personalcontainers.core.cert.UiRoute;
+import org.personalcontainers.transport.identity.CertificateRole;
+import org.personalcontainers.transport.identity.ClusterTls;
+import org.personalcontainers.transport.identity.KeyFingerprint;
+import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TestCluster;
 import org.personalcontainers.transport.identity.TlsIdentity;
-import org.personalcontainers.transport.identity.CertificateRole;
-import org.personalcontainers.transport.identity.KeyFingerprint;
-import org.personalcontainers.transport.identity.ClusterTls;
-import org.personalcontainers.transport.identity.RemotePeer;
 
 /** Requests from the ingress, which has a client certificate and sets X-Forwarded-For. */
 @Timeout(120)
 class ProxiedRequestsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final Map<String, String> FORWARDED = Map.of("X-Forwarded-For", "198.51.100.1, 192.0.2.7");
+  private static final Map<String, String> FORWARDED =
+      Map.of("X-Forwarded-For", "198.51.100.1, 192.0.2.7");
 
   private final TestCluster cluster = new TestCluster("c-1");
   private final TlsIdentity ingress = cluster.member(CertificateRole.INGRESS, "ingress");
   private final List<BoundedHttpClient> clients = new ArrayList<>();
   private final HandshakeRateLimiter handshakes =
-      new HandshakeRateLimiter(() -> 0, _ -> {
-        throw new InterruptedException("no handshake tokens are left");
-      });
+      new HandshakeRateLimiter(
+          () -> 0,
+          _ -> {
+            throw new InterruptedException("no handshake tokens are left");
+          });
   private BoundedHttpServer server;
 
   private record EchoHandler(KeyFingerprint proxy) implements RequestHandler {
     @Override
     public ServerResponse handle(ServerRequest request) {
-      return ServerResponse.text(200, request.origin().orElseThrow().getHostAddress() + " " + request.peer().describe());
+      return ServerResponse.text(
+          200, request.origin().orElseThrow().getHostAddress() + " " + request.peer().describe());
     }
 
     @Override
@@ -69,9 +73,11 @@ class ProxiedRequestsTest {
   }
 
   /** Opens a new connection and leaves it open. */
-  private ClientResponse get(TlsIdentity identity, String path, Map<String, String> headers) throws IOException {
+  private ClientResponse get(TlsIdentity identity, String path, Map<String, String> headers)
+      throws IOException {
     BoundedHttpClient client =
-        BoundedHttpClient.tls(server.address(), () -> ClusterTls.of(identity), new ExpectedPeer.AnyKey());
+        BoundedHttpClient.tls(
+            server.address(), () -> ClusterTls.of(identity), new ExpectedPeer.AnyKey());
     clients.add(client);
     return client.call("GET", path, headers, new byte[0], TIMEOUT);
   }
@@ -88,7 +94,9 @@ class ProxiedRequestsTest {
   @Test
   void ignoresHeaderFromOtherPeersAndFromFormerKey() throws IOException {
     assertEquals("127.0.0.1 agent pi2", caller(cluster.member(CertificateRole.AGENT, "pi2")));
-    assertEquals("127.0.0.1 a peer without a certificate", caller(cluster.member(CertificateRole.INGRESS, "ingress")));
+    assertEquals(
+        "127.0.0.1 a peer without a certificate",
+        caller(cluster.member(CertificateRole.INGRESS, "ingress")));
   }
 
   @Test
