@@ -101,6 +101,12 @@ class SmokeTest {
 
   @Test
   @Order(4)
+  void webUiShowsTheCluster() throws Exception {
+    new BrowserTests(lab, "httpd:2.4", DOMAIN).run("tests/smoke.spec.ts");
+  }
+
+  @Test
+  @Order(5)
   void clusterRecoversFromAPowerCutOfAllNodes() {
     pi1.shell("echo acknowledged | dd of=" + DATA_FILE + " conv=fsync && sync /root/root.pem");
     powerCycle(lab.nodes().stream().map(RealNode::name).toList());
@@ -112,7 +118,7 @@ class SmokeTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void fourthNodeJoinsAutomatically() {
     lab.up(4, List.of());
     new LabBootstrapper(lab).writeJoinFiles();
