@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +21,8 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.transport.http.BoundedHttpServer;
+import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.http.ServerResponse;
 
 /** Tests the user and token commands against the real API. */
 final class UserCommandsTest {
@@ -50,6 +53,31 @@ final class UserCommandsTest {
   }
 
   @Test
+  void uiAddsAdminOnceAndPrintsLink(@TempDir Path other) throws IOException {
+    // The command connects to each manager to read its certificate.
+    RequestHandler onLoopback =
+        request -> {
+          ServerResponse response = api.handle(request);
+          String body =
+              new String(response.body(), StandardCharsets.UTF_8).replace("192.168.1.", "127.0.1.");
+          return ServerResponse.json(response.status(), body.getBytes(StandardCharsets.UTF_8));
+        };
+    try (CliFixture local = CliFixture.of(onLoopback, "manager.sock", other)) {
+      CliResult first = local.run("ui");
+      CliResult second = local.run("ui");
+
+      assertEquals("User admin added with the admin role.\n", first.err());
+      assertEquals("", second.err());
+      assertTrue(
+          second
+              .out()
+              .matches(
+                  "(?s)To log in as admin .*\n  https://127.0.1.11:7670/login#code=\\w{32}\n.*"),
+          second.out());
+    }
+  }
+
+  @Test
   void listShowsChangedRoleAndPassword() {
     succeed("user update ci --role viewer");
     CliResult set = node.piped("a long password\n", "user", "passwd", "ci", "--password-stdin");
@@ -69,6 +97,8 @@ final class UserCommandsTest {
         "user enroll ci",
         "user update ci --role admin",
         "user rm ci",
+        "ui",
+        "ui --user ci",
         "token create --user ci"
       })
   void dryRunChangesNothing(String command) {

@@ -31,7 +31,7 @@ record ApiAccessChecks(
           "/metrics",
           "/v1/nodes",
           "/v1/history",
-          "/nowhere");
+          "/v1/nowhere");
   private static final List<String> AGENT_PATHS =
       List.of(
           "/v1/node",
