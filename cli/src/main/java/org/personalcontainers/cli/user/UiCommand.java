@@ -45,7 +45,7 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl ui}. */
 public final class UiCommand implements CliCommand {
   private static final String USER = "--user";
-  private static final UserName ADMIN = new UserName("admin");
+  private static final String ADMIN = "admin";
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
   /** The links to one login code, with the preferred one first. */
@@ -93,9 +93,9 @@ public final class UiCommand implements CliCommand {
       boolean added = asAdmin && addAdminIfMissing(client, args, console);
       var call =
           ApiEndpoints.CREATE_LOGIN_LINK.call(
-              new BrowserLogin.LinkRequest(asAdmin ? Optional.of(ADMIN) : named));
+              new BrowserLogin.LinkRequest(asAdmin ? Optional.of(new UserName(ADMIN)) : named));
       if (UserOptions.isDryRun(args)) {
-        UserName user = added ? ADMIN : client.send(call.dryRun()).user();
+        UserName user = added ? new UserName(ADMIN) : client.send(call.dryRun()).user();
         MessageOutput.of("user", user.value(), "A login link for " + user + " would be created.")
             .print(console.out(), format);
         return ExitCode.SUCCESS;
@@ -113,12 +113,14 @@ public final class UiCommand implements CliCommand {
 
   private static boolean addAdminIfMissing(ApiClient client, ParseResult args, CliConsole console) {
     if (client.send(ApiEndpoints.LIST_USERS).users().stream()
-        .anyMatch(user -> user.name().equals(ADMIN))) {
+        .anyMatch(user -> user.name().value().equals(ADMIN))) {
       return false;
     }
     var request = new UserList.AddRequest(UserRole.ADMIN, Enrollment.Purpose.API);
     UserOptions.send(
-        client, ApiEndpoints.ADD_USER.with(ApiParameters.USER, ADMIN).withBody(request), args);
+        client,
+        ApiEndpoints.ADD_USER.with(ApiParameters.USER, new UserName(ADMIN)).withBody(request),
+        args);
     String result = UserOptions.isDryRun(args) ? "would be added" : "added";
     console.err().println("User admin " + result + " with the admin role.");
     return true;
