@@ -222,7 +222,7 @@ class LeaderForwarderTest {
         fixture.api(), fixture.cluster(), () -> ClusterTls.of(manager), port);
   }
 
-  private static ClusterState withLoopbackLeader(ClusterState state) {
+  static ClusterState withLoopbackLeader(ClusterState state) {
     TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(state.spec().nodes());
     nodes.put(ApiFixture.PI1, NodeSpec.of(ApiFixture.PI1, new IpAddress("127.0.0.1")));
     return state.withSpec(state.spec().withNodes(nodes));

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,9 +27,15 @@ import org.personalcontainers.core.api.ClusterUpdate;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.identity.ClusterTls;
+import org.personalcontainers.transport.identity.TlsIdentity;
 
 /** Watches an in-memory cluster, with a short interval. */
 @Timeout(30)
@@ -152,6 +161,30 @@ class WatchEndpointTest {
     respond.countDown();
     for (Page page : pages) {
       assertFalse(page.await(update -> update.status().isPresent()).stale());
+    }
+  }
+
+  /** Only the leader's cluster has a stack. */
+  @Test
+  void followerStreamsDataOfLeader() throws Exception {
+    TlsIdentity identity = fixture.identity();
+    Supplier<ClusterTls> tls = () -> ClusterTls.of(identity);
+    InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (BoundedHttpServer server =
+        BoundedHttpServer.tls(
+            anyPort, tls, ServerLimits.forDaemon(), ApiFixture.of("stack-runs").api())) {
+      fixture
+          .cluster()
+          .change(
+              state ->
+                  new StateChangeRequest.Proposal.Accepted(
+                      LeaderForwarderTest.withLoopbackLeader(state)));
+      fixture.cluster().follow(new MemberId(ApiFixture.PI1, "ab".repeat(8)));
+      leader = new LeaderForwarder(users.api(), fixture.cluster(), tls, server.address().getPort());
+
+      ClusterUpdate update = open(UserApiFixture.ROOT).await(next -> next.stacks().isPresent());
+
+      assertEquals("blog", update.stacks().orElseThrow().stacks().getFirst().name().value());
     }
   }
 
