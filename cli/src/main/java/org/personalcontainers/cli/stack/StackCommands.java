@@ -31,6 +31,7 @@ public final class StackCommands implements CommandGroup {
         new StackHistoryCommand(StackKind.STACK),
         new StackLogsCommand(),
         ExecCommand.forStacks(),
+        new StackUpdateCommand(),
         new StackScaleCommand(StackKind.STACK),
         new StackRestartCommand(StackKind.STACK),
         new StackStartCommand(StackKind.STACK),

@@ -1,0 +1,40 @@
+package org.personalcontainers.cli.stack;
+
+import java.util.List;
+import org.personalcontainers.cli.command.CliCommand;
+import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.api.ApiEndpoints;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code pcctl stack update}. */
+final class StackUpdateCommand implements CliCommand {
+  @Override
+  public String name() {
+    return "update";
+  }
+
+  @Override
+  public String summary() {
+    return "Deploy the newest images of a stack";
+  }
+
+  @Override
+  public CommandSpec spec() {
+    return StackChangeFlow.helpPage(
+            this,
+            StackKind.STACK.synopsis(this, "[OPTIONS]"),
+            List.of(
+                "Deploys the newest image that each service's update policy accepts, by default"
+                    + " the newest digest of its tag."),
+            StackKind.STACK.examples(this, "", "--dry-run"))
+        .addPositional(StackKind.STACK.argument());
+  }
+
+  @Override
+  public ExitCode run(ParseResult args, CliConsole console) {
+    return StackChangeFlow.runNamed(
+        args, console, StackChangeFlow.Goal.RUNNING, ApiEndpoints.UPDATE_STACK_IMAGES);
+  }
+}
