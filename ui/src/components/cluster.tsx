@@ -10,7 +10,13 @@ import { nodeMetrics, Sparkline } from "./usage";
 type Node = Schemas["ClusterStatus.Node"];
 type Stack = Schemas["StackList.Stack"];
 
+const MIN_HISTORY = 20;
+
 export const usageOf = (node: string) => status.value!.usage.find(({ name }) => name === node)?.usage;
+
+/** Sorts pi2 before pi10. */
+export const sortedNodes = () =>
+  status.value!.nodes.toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
 
 export const findingsAbout = (kind: string, name: string) =>
   status.value!.health.findings.filter(({ subject }) => subject.kind === kind && subject.name === name);
@@ -196,7 +202,9 @@ export const NodeState = ({ node }: { node: Node }) => (
 
 function NodeCard({ node, history = [] }: { node: Node; history?: Schemas["ClusterUsage.Point"][] }) {
   const usage = usageOf(node.name);
-  const points = [...history, ...(samples.value.get(node.name) ?? [])];
+  // The history has one point for each minute, which is too few in a new cluster.
+  const live = samples.value.get(node.name) ?? [];
+  const points = [...history, ...(history.length < MIN_HISTORY ? live : live.slice(-1))];
   return (
     <article class={`card node ${node.state}`} aria-label={node.name}>
       <header>
@@ -237,11 +245,11 @@ function NodeCard({ node, history = [] }: { node: Node; history?: Schemas["Clust
   );
 }
 
-export function NodeCards() {
-  const recent = useQuery(() => data(api.GET("/v1/usage/recent")), refresh.onChange).value;
+export function NodeCards({ nodes }: { nodes: Node[] }) {
+  const recent = useQuery(() => data(api.GET("/v1/usage/recent")), refresh.eachMinute).value;
   return (
     <div class="grid nodes">
-      {status.value!.nodes.map((node) => (
+      {nodes.map((node) => (
         <NodeCard key={node.name} node={node} history={recent?.nodes[node.name]?.points} />
       ))}
     </div>

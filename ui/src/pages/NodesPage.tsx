@@ -1,6 +1,6 @@
 import { status } from "../api/live";
 import { Card, Command, Meter, Page, Table, Tag } from "../components/basics";
-import { NodeState, PendingDecisions, usageOf } from "../components/cluster";
+import { NodeState, PendingDecisions, sortedNodes, usageOf } from "../components/cluster";
 import { nodeMetrics } from "../components/usage";
 import { percent, printable } from "../format";
 
@@ -26,13 +26,13 @@ function Usage({ node, metric }: { node: string; metric: string }) {
 }
 
 export function NodesPage() {
-  const { nodes, leader } = status.value!;
+  const { leader } = status.value!;
   return (
     <Page title="Nodes">
       <PendingDecisions />
       <Card>
         <Table
-          rows={nodes}
+          rows={sortedNodes()}
           columns={{
             Name: ({ name, address }) => (
               <>

@@ -3,9 +3,18 @@ import { api, data, hasRole } from "../api/client";
 import { isReadOnly, stacks, status } from "../api/live";
 import { refresh, useQuery } from "../api/useQuery";
 import { Card, Page, TONE_ICONS, toneOf } from "../components/basics";
-import { Findings, NodeCards, Operation, PendingDecisions, StackTable, sum } from "../components/cluster";
+import {
+  Findings,
+  NodeCards,
+  Operation,
+  PendingDecisions,
+  sortedNodes,
+  StackTable,
+  sum,
+} from "../components/cluster";
 import { bytes, label, plural } from "../format";
 
+const MAX_NODES = 9;
 const MAX_STACKS = 12;
 const SETTLED = ["running", "completed", "modified", "stopped", "unmanaged"];
 
@@ -81,6 +90,9 @@ export const DeployLink = () =>
 
 export function OverviewPage() {
   const operations = status.value!.operations?.filter(({ state }) => state === "running") ?? [];
+  // If not everything fits, the problems come first.
+  const nodes = sortedNodes();
+  if (nodes.length > MAX_NODES) nodes.sort((a, b) => +(a.state === "ready") - +(b.state === "ready"));
   const all = stacks.value!.stacks.toSorted(
     (a, b) => +SETTLED.includes(a.state) - +SETTLED.includes(b.state),
   );
@@ -100,7 +112,8 @@ export function OverviewPage() {
         </Card>
       )}
       <h2 class="visually-hidden">Nodes</h2>
-      <NodeCards />
+      <NodeCards nodes={nodes.slice(0, MAX_NODES)} />
+      {nodes.length > MAX_NODES && <a href="/nodes">Show all {nodes.length} nodes</a>}
       <Card
         title="Stacks and apps"
         actions={all.length > MAX_STACKS && <a href="/stacks">Show all {all.length}</a>}

@@ -4,7 +4,7 @@ import java.util.List;
 import org.personalcontainers.lab.real.RealNode;
 
 /** Client quorum prevents a split-brain, so this writes what Gluster would leave in the bricks. */
-final class SplitBrainInjector {
+public final class SplitBrainInjector {
   /**
    * Changes to the local brick of the volume "docker". {@code diverge FILE COUNTERS} marks the
    * other copies as outdated, and {@code new_gfid FILE} makes it a different file with the same
@@ -53,7 +53,7 @@ final class SplitBrainInjector {
   private SplitBrainInjector() {}
 
   /** The files enter the heal index last, so that Gluster does not heal them half-way. */
-  static void inject(List<RealNode> brickNodes, String script) {
+  public static void inject(List<RealNode> brickNodes, String script) {
     brickNodes.forEach(node -> node.shell(FUNCTIONS + script));
     brickNodes.forEach(
         node ->
