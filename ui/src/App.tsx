@@ -14,7 +14,17 @@ import { ErrorBoundary, LocationProvider, Route, Router, useLocation } from "pre
 import { useEffect, useErrorBoundary } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import { api, hasRole, user } from "./api/client";
-import { connectionError, isReadOnly, isStale, manager, now, stacks, status, watchCluster } from "./api/live";
+import {
+  connectionError,
+  isConnecting,
+  isReadOnly,
+  isStale,
+  manager,
+  now,
+  stacks,
+  status,
+  watchCluster,
+} from "./api/live";
 import { ActionHost, openAction } from "./components/actions";
 import { Button, Empty, ErrorNotice, Loading, Notice, Page, State } from "./components/basics";
 import { duration } from "./format";
@@ -75,6 +85,8 @@ function Sidebar() {
       <div class="connection">
         {connectionError.value ? (
           <State value="disconnected" />
+        ) : isConnecting.value ? (
+          <State value="connecting" />
         ) : isStale.value ? (
           <State value="stale" tone="warning" />
         ) : (

@@ -22,7 +22,7 @@ export const label = (constant: string) =>
   constant.charAt(0).toUpperCase() + constant.slice(1).replaceAll("-", " ");
 
 /** Starts a message of the API with a capital letter, unless it starts with a name such as "pi1". */
-export const sentence = (text: string) => text.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase());
+export const sentence = (text: string) => text.replace(/^[a-z](?=[a-z]*,? )/, (first) => first.toUpperCase());
 
 /** Makes control characters visible, including ANSI escapes and those that reverse the text's direction. */
 export function printable(text: string): string {

@@ -13,6 +13,12 @@ const press = (page: Page, name: string) => dialog(page).getByRole("button", { n
 const link = (page: Page, name: string) => page.getByRole("link", { name, exact: true });
 const health = (page: Page) => page.getByRole("region", { name: "Health" });
 
+/** The cluster starts a stopped manager again, unless its unit is masked. */
+const stopManager = (node: string) =>
+  on(node, "systemctl", "mask", "--runtime", "--now", "personal-containers-manager");
+const startManager = (node: string) =>
+  on(node, "sh", "-c", "systemctl unmask --runtime $0 && systemctl start $0", "personal-containers-manager");
+
 async function deploy(page: Page, confirm: string, stack = APP) {
   await press(page, confirm);
   await expect(dialog(page)).toContainText(`${stack} is running.`, SLOW);
@@ -54,7 +60,7 @@ test("logs in once with a link, and then with a password", async ({ page, contex
   await dialog(page).getByLabel("New password", { exact: true }).fill(PASSWORD);
   await dialog(page).getByLabel("Repeat").fill(PASSWORD);
   await press(page, "Set password");
-  await expect(page.getByText("Set the password of vera.")).toBeVisible();
+  await expect(page.getByText("Changed the password of vera.")).toBeVisible();
   await checkScreen(page, "users");
 
   await button(page, "Log out").click();
@@ -78,6 +84,8 @@ test("deploys an app and opens it", async ({ page }) => {
   await page.getByLabel("Domain", { exact: true }).fill(setting("PC_DOMAIN"));
   await page.getByLabel("Name", { exact: true }).fill(APP);
   await page.getByLabel("Container port").fill("9898");
+  await page.getByText("More options").click();
+  await page.getByLabel("Environment variables").fill("PODINFO_LEVEL=debug");
   await checkScreen(page, "deploy");
   await button(page, "Show plan").click();
   await expect(dialog(page)).toContainText("Create");
@@ -90,7 +98,7 @@ test("deploys an app and opens it", async ({ page }) => {
   await dialog(page)
     .getByRole("link", { name: setting("PC_DOMAIN") })
     .click();
-  await expect(await popup).toHaveTitle(/podinfo/i);
+  await expect((await popup).locator("html")).toContainText("podinfo");
 });
 
 test("runs a command in a terminal, and shows its markup and ANSI escapes in the live logs as text", async ({
@@ -100,9 +108,12 @@ test("runs a command in a terminal, and shows its markup and ANSI escapes in the
   await logIn(page);
   await visit(page, `/stacks/${APP}/logs`);
   await expect(page.getByRole("log")).toContainText("Starting podinfo");
+  const shell = await context.newPage();
+  for (const path of ["version", "healthz", "api/info", "headers"])
+    await shell.goto(`https://${setting("PC_DOMAIN")}/${path}`);
+  await expect(page.getByRole("log")).toContainText("/headers");
   await checkScreen(page, "logs");
 
-  const shell = await context.newPage();
   await shell.goto(page.url().replace("logs", "terminal"));
   await button(shell, "Connect").click();
   await expect(shell.locator(".xterm-rows")).toContainText("$");
@@ -154,6 +165,13 @@ test("deploys a compose file after an error at its line, and edits it", async ({
   await button(page, "Show plan").click();
   await expect(dialog(page)).toContainText("Update");
   await deploy(page, "Deploy", "wiki");
+
+  await press(page, "Close");
+  await link(page, "History").click();
+  await button(page, "Edit revision 1").click();
+  await press(page, "Edit");
+  await expect(button(page, "Discard changes")).toBeVisible();
+  await expect(page.getByRole("textbox", { name: "Compose file" })).not.toContainText("environment");
 });
 
 test("plans a catalogue stack from its generated form", async ({ page }) => {
@@ -204,7 +222,7 @@ test("labels, checks, drains and activates a node", async ({ page }) => {
     await press(page, verb);
   }
   await expect(button(page, "Drain")).toBeVisible();
-  await expect(page.getByRole("cell", { name: "traefik", exact: true })).toBeVisible();
+  await expect(page.getByRole("cell", { name: "traefik", exact: true }).first()).toBeVisible();
   await checkScreen(page, "node");
 });
 
@@ -224,6 +242,7 @@ test("stores and removes a secret", async ({ page }) => {
 });
 
 test("shows the other screens", async ({ page }) => {
+  on("pi1", "sh", "-c", "head -c 200M /dev/zero > /opt/docker/data.bin && sync /opt/docker/data.bin");
   await logIn(page);
   await expect(health(page)).toContainText("Healthy", SLOW);
   for (const path of [
@@ -282,6 +301,39 @@ test("refuses a POST from another origin of the same site", async ({ page }) => 
   expect((await response).status()).toBe(403);
 });
 
+test("is served through the ingress, where a session moves to another manager", async ({ page }) => {
+  await logIn(page);
+  await link(page, "Settings").click();
+  const spec = () =>
+    fetch("/v1/spec", { headers: { "X-Requested-With": "fetch" } }).then((response) => response.json());
+  const { yaml } = await page.evaluate(spec);
+  await page.getByRole("textbox", { name: "cluster.yml" }).click();
+  await page.keyboard.press("Control+A");
+  await page.keyboard.insertText(yaml.replace("ui: off", "ui: public\n  domain: lab.test"));
+  await button(page, "Show plan").click();
+  await press(page, "Apply");
+  await expect(async () => expect((await page.goto("https://cluster.lab.test/"))?.status()).toBe(200)).toPass(
+    SLOW,
+  );
+
+  await page.goto("about:blank");
+  await page.goto(on("pi1", "pcctl", "ui").match(/https:\/\/cluster\.lab\.test\S+/)![0]);
+  const connection = page.getByText(/^via /);
+  const manager = (await connection.textContent())!.replace("via ", "");
+  stopManager(manager);
+  try {
+    await expect(connection).not.toContainText(manager);
+    await link(page, APP).click();
+    await link(page, "Terminal").click();
+    await button(page, "Connect").click(SLOW);
+    await expect(page.locator(".xterm-rows")).toContainText("$");
+    await page.keyboard.type("echo $((6 * 7))-done\n");
+    await expect(page.locator(".xterm-rows")).toContainText("42-done");
+  } finally {
+    startManager(manager);
+  }
+});
+
 test("shows a finding while a node has no power", async ({ page }) => {
   const { first, second } = managers();
   await logIn(page, first);
@@ -308,7 +360,7 @@ test("carries on after the leader dies, and is read-only without quorum or witho
   page,
 }) => {
   const { leader, first, second } = managers();
-  const service = (verb: string, node: string) => on(node, "systemctl", verb, "personal-containers-manager");
+
   await logIn(page, first);
   lab("kill", leader);
   try {
@@ -316,18 +368,18 @@ test("carries on after the leader dies, and is read-only without quorum or witho
     await link(page, APP).click();
     await scale(page, 2);
 
-    service("stop", second);
+    stopManager(second);
     await expect(page.getByText("The cluster has no leader.")).toBeVisible(SLOW);
     await expect(button(page, "Restart")).toBeDisabled();
     await link(page, "Overview").click();
     await expect(link(page, APP)).toBeVisible();
     await checkScreen(page, "overview-stale");
 
-    service("stop", first);
+    stopManager(first);
     await expect(page.getByRole("alert")).toContainText(`Lost the connection to ${first}`);
     await checkScreen(page, "overview-disconnected");
   } finally {
-    [first, second].forEach((node) => service("start", node));
+    [first, second].forEach(startManager);
     lab("boot", leader);
   }
   await expect(health(page)).toContainText("Healthy", SLOW);

@@ -24,12 +24,16 @@ export const samples = signal(new Map<string, Schemas["ClusterUsage.Machine"][]>
 
 /** Whether the manager has lost contact with the leader, and sends the last known state. */
 export const isStale = signal(false);
-export const isReadOnly = computed(() => isStale.value || !!connectionError.value);
+
+/** Whether the stream was closed for a hidden tab, and no message has arrived since. */
+export const isConnecting = signal(true);
+export const isReadOnly = computed(() => isStale.value || isConnecting.value || !!connectionError.value);
 
 function apply(update: Schemas["ClusterUpdate"]) {
   batch(() => {
     connectionError.value = undefined;
     isStale.value = update.stale;
+    isConnecting.value = false;
     manager.value = update.manager;
     now.value = Date.parse(update.time);
     lastEvent.value = update.lastEvent;
@@ -80,6 +84,7 @@ export function watchCluster(): () => void {
   const restart = () => {
     current.abort();
     current = new AbortController();
+    isConnecting.value = true;
     if (!document.hidden) void follow(current.signal);
   };
   // A change of the user's role is recorded as an event.

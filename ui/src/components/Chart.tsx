@@ -13,6 +13,7 @@ export type ChartProps = {
 
 const HEIGHT = 150;
 const MIN_SECONDS = 1800;
+const MIN_SCALE = 10;
 const clock = (seconds: number) =>
   new Date(seconds * 1000).toLocaleTimeString([], { timeStyle: "short", hourCycle: "h23" });
 
@@ -22,14 +23,15 @@ export default function Chart({ name, points, format, max }: ChartProps) {
     const element = host.current!;
     const { color, accentColor, borderColor, fontFamily } = getComputedStyle(element);
     const axis = { stroke: color, font: `11px ${fontFamily}`, ticks: { show: false } };
+    const [first, last] = [points[0]![0], points.at(-1)![0]];
     const plot = new uPlot(
       {
         width: element.clientWidth,
         height: HEIGHT,
         cursor: { y: false, drag: { x: false } },
         scales: {
-          x: { range: (_, first, last) => [Math.min(first, last - MIN_SECONDS), last] },
-          y: { range: (_, __, highest) => [0, max ?? (highest * 1.25 || 1)] },
+          x: { range: () => [Math.min(first, last - MIN_SECONDS), last] },
+          y: { range: (_, __, highest) => [0, max ?? Math.max(highest * 1.25, MIN_SCALE)] },
         },
         axes: [
           { ...axis, size: 26, space: 70, grid: { show: false }, values: (_, ticks) => ticks.map(clock) },

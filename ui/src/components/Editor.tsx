@@ -38,7 +38,7 @@ export default function Editor({ name, text, onChange, error }: Props) {
         keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap]),
         EditorView.lineWrapping,
         EditorState.readOnly.of(!onChange),
-        EditorView.contentAttributes.of({ "aria-label": name }),
+        EditorView.contentAttributes.of({ "aria-label": name, tabindex: "0" }),
         EditorView.updateListener.of(
           (update) => update.docChanged && listener.current?.(update.state.doc.toString()),
         ),

@@ -16,7 +16,7 @@ export function PlanForm({ action, onDiscard, children }: Props) {
       }}
     >
       {children}
-      <Command text={action.command({})} />
+      <Command text={action.command({})} note={action.commandNote} />
       <div class="row end">
         {onDiscard && <Button onClick={onDiscard}>Discard changes</Button>}
         <Button type="submit" variant="primary" disabled={isReadOnly.value}>

@@ -58,6 +58,8 @@ const drafts = new Map<string, Draft>();
 /** A text, and the revision that it is based on. */
 type Draft = { text: string; revision: number };
 
+export const setDraft = (name: string, draft: Draft) => void drafts.set(name, draft);
+
 /** Returns the user's edit of a document, or the stored document if there is none. */
 export function useDraft(name: string, stored: Draft) {
   const [, rerender] = useState({});

@@ -19,6 +19,8 @@ export type Action = {
   loses?: string;
   fields?: Field[];
   command: (values: Values) => string;
+  /** How the command differs from the action. */
+  commandNote?: string;
   /** Returns the plan, usually from a dry run. An action without `run` only shows it. */
   preview?: (values: Values) => Promise<VNode>;
   /** Returns the result to show in the dialog, or a message, which closes the dialog. */
@@ -124,7 +126,7 @@ function ActionDialog({ action }: { action: Action }) {
               {plan ?? <Fields fields={fields} values={values} onChange={setValues} />}
               {busy && needsPlan && !fields.length && <Loading />}
               <ErrorNotice error={error} />
-              <Command text={action.command(values)} />
+              <Command text={action.command(values)} note={action.commandNote} />
             </>
           )}
         </div>

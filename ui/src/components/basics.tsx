@@ -308,8 +308,11 @@ export function Copyable({ text, name, prompt }: { text: string; name: string; p
   );
 }
 
-export const Command = ({ text }: { text: string }) => (
-  <Copyable text={text} name="the pcctl command" prompt />
+export const Command = ({ text, note }: { text: string; note?: string }) => (
+  <div class="column tight">
+    <Copyable text={text} name="the pcctl command" prompt />
+    {note && <small>{note}</small>}
+  </div>
 );
 
 /** URLs come from labels, so only HTTP URLs become links. */

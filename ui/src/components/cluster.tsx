@@ -127,12 +127,12 @@ function Approval({ approval: { id, text, impact } }: { approval: Schemas["Appro
 }
 
 function JoinRequest({
-  node: { name, address, fingerprint, reason },
+  node: { name, address, fingerprint, cause, reason },
 }: {
   node: Schemas["NodeList.PendingNode"];
 }) {
   const params = { path: { node: name }, query: { fingerprint } };
-  const isMember = status.value!.nodes.some((node) => node.name === name && node.state !== "unmanaged");
+  const isMember = cause === "name-conflict";
   const description = `The machine at ${address} has the key ${fingerprint}. Continue only if it is yours: it gets access to the cluster's data.`;
   return (
     <li>

@@ -47,6 +47,18 @@ function StackPlan({ result }: { result: StackResult }) {
           {service.fields.length > 0 && <Diff text={service.fields.map(fieldDiff).join("")} />}
         </div>
       ))}
+      <Table
+        rows={result.mounts}
+        columns={{
+          "Relative path": ({ source }) => printable(source),
+          "Mounted from": ({ action, path }) => (
+            <>
+              {printable(path ?? "A stored config")}
+              {action === "create" && <small>Created empty if it is missing</small>}
+            </>
+          ),
+        }}
+      />
       {result.notices.map((notice) => (
         <Notice tone="warning" title={sentence(printable(notice))} />
       ))}

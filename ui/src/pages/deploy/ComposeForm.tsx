@@ -40,6 +40,9 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
     title: `Deploy ${stack}`,
     confirm: "Deploy",
     command: () => pcctl("stack deploy compose.yml --name", stack, values.variables && "--env-file=.env"),
+    commandNote:
+      deployed &&
+      "Unlike this form, the command needs the original .env and local files, and resets the scale.",
     // The file is validated before the user has entered a name.
     ...stackChange(async (query) =>
       api.POST("/v1/stacks/{stack}/compose", {

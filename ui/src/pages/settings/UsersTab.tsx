@@ -52,9 +52,7 @@ function setPassword(name: string): Action {
   };
   return {
     title: `Set the password of ${name}`,
-    description: isOwn
-      ? "This ends your sessions. Log in again with the new password."
-      : "This ends the user's sessions.",
+    description: isOwn ? "This ends your other sessions." : "This ends the user's sessions.",
     confirm: "Set password",
     fields: [
       ...(isOwn && user.value!.currentPasswordRequired ? [current] : []),
@@ -68,7 +66,7 @@ function setPassword(name: string): Action {
         params: { path: { user: name } },
         body: { password, currentPassword },
       });
-      return `Set the password of ${name}.`;
+      return `Changed the password of ${name}.`;
     },
   };
 }

@@ -1,9 +1,11 @@
 import { History } from "lucide-preact";
+import { useLocation } from "preact-iso";
 import { api, data, hasRole } from "../../api/client";
 import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, openAction, type Action } from "../../components/actions";
 import { Button, Card, Diff, Empty, Loaded, State, Table, Time } from "../../components/basics";
 import { stackChange } from "../../components/plans";
+import { setDraft } from "../../components/YamlForm";
 import { pcctl, printable, withoutDigest } from "../../format";
 import type { StackProps } from "./StackPage";
 
@@ -55,6 +57,30 @@ const showChanges = (stack: string, revision: number, previous?: number): Action
   },
 });
 
+/** Opens the file of an earlier revision in the editor, for example to fix one that was rolled back. */
+function EditButton({ stack, revision }: { stack: string; revision: number }) {
+  const { route } = useLocation();
+  const load = (query: { revision?: number }) =>
+    data(api.GET("/v1/stacks/{stack}", { params: { path: { stack }, query } }));
+  const edit: Action = {
+    title: `Edit the file of revision ${revision}`,
+    description: "It replaces the text in the editor. Nothing is deployed yet.",
+    confirm: "Edit",
+    command: () => pcctl("stack show", stack, "--revision", revision),
+    async run() {
+      const [earlier, current] = await Promise.all([load({ revision }), load({})]);
+      setDraft(`stack/${stack}`, { text: earlier.text, revision: current.revision.number });
+      route(`/stacks/${stack}/compose`);
+      return `The editor has the file of revision ${revision}.`;
+    },
+  };
+  return (
+    <ActionButton needs="deployer" aria-label={`Edit revision ${revision}`} action={() => edit}>
+      Edit
+    </ActionButton>
+  );
+}
+
 export function HistoryTab({ stack: { name: stack, state } }: StackProps) {
   const history = useQuery(
     () => data(api.GET("/v1/stacks/{stack}/history", { params: { path: { stack } } })),
@@ -89,6 +115,7 @@ export function HistoryTab({ stack: { name: stack, state } }: StackProps) {
               ),
               Actions: ({ number, index }) => (
                 <>
+                  {index > 0 && <EditButton stack={stack} revision={number} />}
                   {index > 0 && (
                     <ActionButton
                       needs="deployer"

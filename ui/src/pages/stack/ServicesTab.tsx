@@ -129,7 +129,9 @@ function Usage({ stack }: StackProps) {
   return (
     <>
       <div class="row spread">
-        <h2>Resource usage</h2>
+        <h2>
+          Resource usage <small>in 5-minute averages</small>
+        </h2>
         {stack.services.length > 1 && (
           <select
             aria-label="Service"

@@ -4,6 +4,7 @@ import { api, data, hasRole, type Schemas } from "../../api/client";
 import { stacks } from "../../api/live";
 import { ActionButton, type Action } from "../../components/actions";
 import { AppLinks, Empty, Page, State, Tabs } from "../../components/basics";
+import { isApp } from "../../components/cluster";
 import { Passwords, stackChange } from "../../components/plans";
 import { pcctl } from "../../format";
 import { ComposeTab } from "./ComposeTab";
@@ -53,7 +54,8 @@ function actionsOf(stack: string) {
     },
     remove: {
       title: `Remove ${stack}`,
-      loses: "Its containers, logs, settings and revisions are deleted. Its volumes and files are kept.",
+      loses:
+        "Its containers, logs, compose file, variables, uploaded configs and secrets, and history are deleted. Named volumes and directories on the cluster volume are kept.",
       confirm: "Remove",
       command: () => pcctl("stack rm", stack),
       ...stackChange(
@@ -97,9 +99,11 @@ function StackActions({ stack }: StackProps) {
           </ActionButton>
         </>
       )}
-      <ActionButton needs="admin" icon={KeyRound} action={() => actions.passwords}>
-        Passwords
-      </ActionButton>
+      {!isApp(stack) && (
+        <ActionButton needs="admin" icon={KeyRound} action={() => actions.passwords}>
+          Passwords
+        </ActionButton>
+      )}
       <ActionButton needs="deployer" icon={Trash2} action={() => actions.remove}>
         Remove
       </ActionButton>
