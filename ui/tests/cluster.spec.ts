@@ -174,6 +174,56 @@ test("deploys a compose file after an error at its line, and edits it", async ({
   await expect(page.getByRole("textbox", { name: "Compose file" })).not.toContainText("environment");
 });
 
+test("reports a failed update, and restarts, stops, starts and removes a stack", async ({ page }) => {
+  await logIn(page);
+  await visit(page, "/deploy/compose");
+  const file = `services:\n  web:\n    image: ${setting("PC_IMAGE")}\n`;
+  await page.getByLabel("Stack name").fill("trial");
+  await page.getByRole("textbox", { name: "Compose file" }).fill(file);
+  await button(page, "Show plan").click();
+  await deploy(page, "Deploy", "trial");
+  await visit(page, "/stacks/trial/compose");
+  await append(page, "Compose file", "    command: [sh, -c, exit 1]\n");
+  await button(page, "Show plan").click();
+  await press(page, "Deploy");
+  await expect(dialog(page)).toContainText("was rolled back", SLOW);
+  await checkScreen(page, "failed-update");
+  await press(page, "Close");
+
+  await button(page, "Restart").click();
+  await deploy(page, "Restart", "trial");
+  await press(page, "Close");
+  await button(page, "Stop").click();
+  await press(page, "Stop");
+  await button(page, "Start").click();
+  await deploy(page, "Start", "trial");
+  await press(page, "Close");
+  await button(page, "Remove").click();
+  await press(page, "Remove");
+  await expect(page.getByText("The cluster has no stack with this name")).toBeVisible(SLOW);
+});
+
+test("creates a token, and changes and removes a user", async ({ page }) => {
+  on("pi1", "pcctl", "user", "add", "otto", "--role", "viewer");
+  await logIn(page);
+  await visit(page, "/settings/users");
+  await button(page, "Create a token").click();
+  await press(page, "Create");
+  await expect(dialog(page)).toContainText(/pcctl_[0-9a-f]{64}/);
+  await press(page, "Close");
+  await button(page, "Login link: otto").click();
+  await press(page, "Create");
+  await expect(dialog(page)).toContainText("/login#code=");
+  await press(page, "Close");
+  await button(page, "Role: otto").click();
+  await dialog(page).getByRole("combobox").selectOption("deployer");
+  await press(page, "Change");
+  await expect(page.getByRole("row", { name: /^otto/ })).toContainText("deployer");
+  await button(page, "Remove: otto").click();
+  await press(page, "Remove");
+  await expect(page.getByRole("row", { name: /^otto/ })).toHaveCount(0);
+});
+
 test("plans a catalogue stack from its generated form", async ({ page }) => {
   await logIn(page);
   await visit(page, "/deploy/catalogue");

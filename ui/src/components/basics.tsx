@@ -178,7 +178,7 @@ export function Notice({ tone, title, children }: { tone: Tone; title: Children;
 export const Remedy = ({ text }: { text: string }) => (
   <p class="prose">
     {sentence(printable(text))
-      .split(/(?<=run: )(.+)/i)
+      .split(/(?<=[Rr]un(?: on [^:]+)?: )(.+?)(?=\. [A-Z]|$)/m)
       .map((part, index) => (index % 2 ? <code>{part}</code> : part))}
   </p>
 );

@@ -23,7 +23,7 @@ export function SpecPlan({ result: { outcome, diff, plan } }: { result: SpecResu
         empty={<p class="muted">No step is needed on the nodes.</p>}
       />
       {plan.waiting.map((wait) => (
-        <Notice tone="info" title={printable(`${wait.subject}: ${wait.text}`)} />
+        <Notice tone="info" title={sentence(printable(wait.text))} />
       ))}
     </>
   );
