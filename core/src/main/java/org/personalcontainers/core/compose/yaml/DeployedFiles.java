@@ -42,7 +42,8 @@ public final class DeployedFiles {
   public static final DeployedFiles NONE = new DeployedFiles();
 
   /** A bind mount source that is probably a file. Docker would mount an empty directory. */
-  private static final Pattern FILE_NAME = Pattern.compile(".*/[^/]+\\.[A-Za-z]\\w+|.*file|.*/\\.(env|htaccess|htpasswd)");
+  private static final Pattern FILE_NAME =
+      Pattern.compile(".*/[^/]+\\.[A-Za-z]\\w+|.*file|.*/\\.(env|htaccess|htpasswd)");
 
   private final Map<LocalFilePath, SwarmConfigOrSecret> files = new HashMap<>();
   private final Map<BindSourcePath, Bind> binds = new HashMap<>();
