@@ -203,10 +203,15 @@ test("reports a failed update, and restarts, stops, starts and removes a stack",
   await expect(page.getByText("The cluster has no stack with this name")).toBeVisible(SLOW);
 });
 
-test("creates a token, and changes and removes a user", async ({ page }) => {
+test("sets a password, creates a token, and changes and removes a user", async ({ page }) => {
   on("pi1", "pcctl", "user", "add", "otto", "--role", "viewer");
   await logIn(page);
   await visit(page, "/settings/users");
+  await button(page, "Set password").click();
+  await dialog(page).getByLabel("New password", { exact: true }).fill(PASSWORD);
+  await dialog(page).getByLabel("Repeat").fill(PASSWORD);
+  await press(page, "Set password");
+  await expect(page.getByText("Changed the password of admin.")).toBeVisible();
   await button(page, "Create a token").click();
   await press(page, "Create");
   await expect(dialog(page)).toContainText(/pcctl_[0-9a-f]{64}/);

@@ -75,7 +75,7 @@ export function UsageCharts({ history: { points, stepSeconds }, metrics, current
         .map(({ name, read, format, max }) => (
           <Card
             title={name}
-            actions={current && <strong class="figure">{format(read(current) ?? 0)}</strong>}
+            actions={current && <strong class="current-value">{format(read(current) ?? 0)}</strong>}
           >
             <Chart
               {...{ name, format, max }}

@@ -18,7 +18,7 @@ const MAX_NODES = 9;
 const MAX_STACKS = 12;
 const SETTLED = ["running", "completed", "modified", "stopped", "unmanaged"];
 
-function Figure({ name, value, note, href }: { name: string; value: string; note: string; href: string }) {
+function Total({ name, value, note, href }: { name: string; value: string; note: string; href: string }) {
   return (
     <a href={href}>
       <small>{name}</small>
@@ -53,21 +53,21 @@ function Health() {
             </small>
           </div>
         </div>
-        <div class="figures">
-          <Figure name="Nodes" value={count(nodes, "ready")} note="ready" href="/nodes" />
-          <Figure
+        <div class="totals">
+          <Total name="Nodes" value={count(nodes, "ready")} note="ready" href="/nodes" />
+          <Total
             name="Quorum"
             value={count(managers, "leader", "reachable")}
             note={leader ? `leader ${leader}` : "no leader"}
             href="/nodes"
           />
-          <Figure
+          <Total
             name="Tasks"
             value={`${sum(services.map((s) => s.running))}/${sum(services.map((s) => s.desired))}`}
             note={plural(services.length, "service")}
             href="/stacks"
           />
-          <Figure
+          <Total
             name="Bricks"
             value={bricks.length ? count(bricks, "online", "created") : "–"}
             note={free.length ? `${bytes(Math.min(...free))} free` : "capacity unknown"}
