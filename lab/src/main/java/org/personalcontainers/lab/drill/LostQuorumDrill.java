@@ -13,6 +13,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.cluster.LabIngress;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.RealNode;
 
 /**
@@ -49,6 +50,13 @@ record LostQuorumDrill(boolean withNewNodes) implements Drill {
       systemctl start personal-containers-agent
       """;
 
+  private static final String REPORT =
+      """
+      for command in "cluster status" "cluster plan" "operation ls"; do
+        echo "$ pcctl $command"; timeout 15 pcctl $command 2>&1
+      done
+      """;
+
   @Override
   public String name() {
     return withNewNodes ? "lost-quorum" : "readmit-lost";
@@ -72,7 +80,7 @@ record LostQuorumDrill(boolean withNewNodes) implements Drill {
         "printf %s \"$1\" > /run/drill.yml && pcctl stack deploy /run/drill.yml --yes",
         "sh",
         STACK);
-    try (ChecksumWriter writer = ChecksumWriter.start(survivor)) {
+    try (ChecksumWriter writer = ChecksumWriter.start(survivor).slowly()) {
       Phases phases = new Phases(context, survivor, writer);
       phases.recover();
       if (withNewNodes) {
@@ -190,30 +198,39 @@ record LostQuorumDrill(boolean withNewNodes) implements Drill {
 
     void awaitBricks(String... nodes) {
       long startNanos = System.nanoTime();
-      Await.until(
-          GROWTH_TIMEOUT,
-          POLL_INTERVAL,
-          "verified bricks on " + List.of(nodes),
-          () ->
-              bricks().list().stream()
-                      .map(brick -> brick.split(":", 2)[0])
-                      .sorted()
-                      .toList()
-                      .equals(List.of(nodes))
-                  && operationsSucceeded());
+      try {
+        await("the operation that adds the bricks to start", () -> growth().isPresent());
+        Await.until(
+            GROWTH_TIMEOUT,
+            POLL_INTERVAL,
+            "verified bricks on " + List.of(nodes),
+            () -> growth().filter(item -> item.state() == Operation.State.SUCCEEDED).isPresent());
+      } catch (LabException e) {
+        throw new LabException(
+            e.getMessage() + "\n" + survivor.runWithin(TIMEOUT, "sh", "-c", REPORT).out(), e);
+      }
+      List<String> bricks = bricks().list();
+      context.check(
+          bricks.stream()
+              .map(brick -> brick.split(":", 2)[0])
+              .sorted()
+              .toList()
+              .equals(List.of(nodes)),
+          "the volume has bricks " + bricks);
       log("three verified bricks", startNanos);
       writer.awaitWrites();
       bricks().verify(writer);
       verifyData();
     }
 
-    private boolean operationsSucceeded() {
+    /** Returns the operation that changes the volume. Throws if any operation has failed. */
+    private Optional<OperationList.Item> growth() {
       List<OperationList.Item> operations =
           read(OperationList.class, "operation", "ls").operations();
       context.check(
           operations.stream().noneMatch(item -> item.state() == Operation.State.FAILED),
-          "an operation failed: " + operations);
-      return operations.stream().allMatch(item -> item.state() == Operation.State.SUCCEEDED);
+          "an operation failed");
+      return operations.stream().filter(item -> item.volume().isPresent()).findFirst();
     }
 
     private void verifyData() {

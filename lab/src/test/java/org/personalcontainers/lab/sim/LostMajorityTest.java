@@ -187,6 +187,19 @@ final class LostMajorityTest {
   }
 
   @Test
+  void growsWithBothReadmittedNodes() {
+    lose(LOST);
+    at(ADMISSION - 40_000, new ScenarioEvent.Edited(new SpecEdit.NodeAdded(node(1))));
+    at(ADMISSION + 20_000, new ScenarioEvent.Edited(new SpecEdit.NodeAdded(node(3))));
+    at(ADMISSION + 20_001, new ScenarioEvent.Edited(new SpecEdit.ReplicasSet(3)));
+
+    assertConverges();
+    assertEquals(List.of(pi(2), pi(1), pi(3)), brickNodes());
+    assertEquals(List.of(1, 2, 3), bricks().stream().map(BrickLocation::number).toList());
+    assertEquals(Set.of(), ledger.lostNodes());
+  }
+
+  @Test
   void convergesAfterPowerCutInEachForcedStep() {
     lose(LOST);
     at(ADMISSION, new ScenarioEvent.Edited(new SpecEdit.NodeAdded(node(1))));
