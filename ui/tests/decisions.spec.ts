@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
 import { checkScreen, logIn, on, test } from "./lab";
 
-// WebUiOnNodesTest has put app.yml into split-brain, and pi4 asks to join with a revoked key.
+// WebUiOnNodesTest has put app.yml into split-brain, and has given pi4 and pi5 a key for one node.
 const SLOW = { timeout: 180_000 };
 
 test("resolves a split-brain after an approval", async ({ page }) => {
@@ -25,9 +25,9 @@ test("resolves a split-brain after an approval", async ({ page }) => {
 
 test("admits a node that asks to join", async ({ page }) => {
   await logIn(page);
-  await expect(page.getByText(/pi4 at .* asks to join/)).toBeVisible();
+  await expect(page.getByText(/pi[45] at .* asks to join/)).toBeVisible(SLOW);
   await checkScreen(page, "overview-waiting");
   await page.getByRole("button", { name: "Admit" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Admit" }).click();
-  await expect(page.getByRole("article", { name: "pi4" })).toContainText("Ready", SLOW);
+  await expect(page.getByRole("article").filter({ hasText: "Ready" })).toHaveCount(5, SLOW);
 });

@@ -9,6 +9,13 @@ import org.personalcontainers.lab.real.RealNodes;
 /** Uses the web UI in Chromium, on a three-node cluster with the core stack. */
 @RealNodes(3)
 class WebUiOnNodesTest {
+  /** New nodes get a copy of this join.yml. */
+  private static final String USE_SINGLE_USE_KEY =
+      """
+      key=$(pcctl cluster key --uses 1 -o json | sed -nE 's/.*"key": "([^"]+)".*/\\1/p')
+      sed -i "s|^key: .*|key: ${key:?}|" /etc/personal-containers/join.yml
+      """;
+
   @Test
   void managesTheClusterInABrowser(RealLab lab) throws Exception {
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
@@ -24,9 +31,8 @@ class WebUiOnNodesTest {
 
     lab.node("pi1").shell("echo original > /opt/docker/app.yml && sync /opt/docker/app.yml");
     SplitBrainInjector.inject(lab.nodes(), "hostname >> app.yml; diverge app.yml $DATA");
-    lab.node("pi1")
-        .shell("pcctl cluster key revoke $(pcctl cluster key ls | awk 'NR == 2 {print $1}')");
-    lab.addNodes(1);
+    lab.node("pi1").shell(USE_SINGLE_USE_KEY);
+    lab.addNodes(2);
     bootstrapper.writeJoinFiles();
     browser.run("tests/decisions.spec.ts");
   }
