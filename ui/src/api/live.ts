@@ -87,7 +87,7 @@ export function watchCluster(): () => void {
     isConnecting.value = true;
     if (!document.hidden) void follow(current.signal);
   };
-  // A change of the user's role is recorded as an event.
+  // Reload the user after each event, because the role may have changed.
   const unsubscribe = lastEvent.subscribe((id) => {
     if (id)
       data(api.GET("/v1/whoami")).then(

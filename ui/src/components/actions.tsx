@@ -88,7 +88,7 @@ function ActionDialog({ action }: { action: Action }) {
     dialog.current!.querySelector<HTMLElement>("input, select, textarea")?.focus();
     if (needsPlan && !fields.length) void advance();
   }, []);
-  // The focused control can disappear with its step. The submit button never gets the focus by itself.
+  // A new step removes the focused control. Focus the body, so that Enter cannot confirm by accident.
   useLayoutEffect(
     () => void ((plan || result) && dialog.current!.querySelector<HTMLElement>(".body")!.focus()),
     [plan, result],

@@ -43,7 +43,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
     commandNote:
       deployed &&
       "Unlike this form, the command needs the original .env and local files, and resets the scale.",
-    // The file is validated before the user has entered a name.
+    // A placeholder name lets the manager validate the file while the name field is empty.
     ...stackChange(async (query) =>
       api.POST("/v1/stacks/{stack}/compose", {
         params: { path: { stack: stack || "unnamed" }, query },
