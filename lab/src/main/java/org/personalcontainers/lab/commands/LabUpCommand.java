@@ -1,6 +1,11 @@
 package org.personalcontainers.lab.commands;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.personalcontainers.lab.real.CpuArchitecture;
+import org.personalcontainers.lab.real.LabLayout;
+import org.personalcontainers.lab.real.VmSettings;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.personalcontainers.core.spec.NodeName;
@@ -27,17 +32,41 @@ import picocli.CommandLine.Option;
       "  ./pcctl lab up",
       "  ./pcctl lab up --demo",
       "  ./pcctl lab up --docker 28",
+      "  ./pcctl lab up --vm pi3 --memory 1G",
+      "  ./pcctl lab up --arch arm64",
       "  ./pcctl lab up --bare --nodes 5 --plain-host mallory --lab second"
     })
 public final class LabUpCommand implements Callable<Integer> {
+  private static final String ALL_NODES = "all";
+
   @Mixin private LabOption labOption = new LabOption();
 
   @Option(
       names = "--nodes",
       paramLabel = "COUNT",
-      defaultValue = "3",
-      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
-  private int nodes = 3;
+      description = "Number of nodes (default: 3, or 1 with --arch).")
+  private Optional<Integer> nodes = Optional.empty();
+
+  @Option(
+      names = "--vm",
+      arity = "0..1",
+      fallbackValue = ALL_NODES,
+      paramLabel = "NODE",
+      description =
+          "Run this node, or all nodes, as a QEMU machine with its own kernel; can be repeated.")
+  private List<String> vms = List.of();
+
+  @Option(
+      names = "--memory",
+      paramLabel = "SIZE",
+      description = "Memory of each VM (default: " + VmSettings.DEFAULT_MEMORY + ").")
+  private Optional<String> memory = Optional.empty();
+
+  @Option(
+      names = "--arch",
+      paramLabel = "NAME",
+      description = "CPU architecture of the VMs: amd64 or arm64. Implies --vm.")
+  private Optional<String> architecture = Optional.empty();
 
   @Option(names = "--bare", description = "Install the packages, but do not bootstrap a cluster.")
   private boolean bare;
@@ -65,7 +94,7 @@ public final class LabUpCommand implements Callable<Integer> {
     }
     long start = System.nanoTime();
     RealLab lab = labOption.lab();
-    lab.up(nodes, plainHosts, docker.map(LabDockerVersion::parse));
+    lab.up(layout(), docker.map(LabDockerVersion::parse));
     lab.nodes().forEach(node -> System.out.println("  " + node.name() + "  " + node.address()));
     if (!bare) {
       bootstrapCluster(lab);
@@ -81,6 +110,23 @@ public final class LabUpCommand implements Callable<Integer> {
       lab.node("pi1").runInteractive(List.of("pcctl", "ui"));
     }
     return 0;
+  }
+
+  private LabLayout layout() {
+    if (memory.isPresent() && vms.isEmpty() && architecture.isEmpty()) {
+      throw new LabException.InvalidRequestException(
+          "--memory applies only to virtual machines; add --vm");
+    }
+    int count = nodes.orElse(architecture.isPresent() && vms.isEmpty() ? 1 : 3);
+    VmSettings settings =
+        new VmSettings(
+            architecture.map(CpuArchitecture::parse).orElseGet(CpuArchitecture::ofHost),
+            memory.orElse(VmSettings.DEFAULT_MEMORY));
+    boolean all = vms.contains(ALL_NODES) || (vms.isEmpty() && architecture.isPresent());
+    Map<NodeName, VmSettings> byName = new HashMap<>();
+    (all ? LabLayout.nodeNames(count) : vms.stream().map(NodeName::new).toList())
+        .forEach(name -> byName.put(name, settings));
+    return new LabLayout(count, plainHosts, byName);
   }
 
   private static void bootstrapCluster(RealLab lab) {
@@ -105,7 +151,7 @@ public final class LabUpCommand implements Callable<Integer> {
       if (!demo) {
         suggest("up --demo" + labFlag, "deploy Traefik and a sample app");
       }
-      String last = "pi" + nodes;
+      String last = "pi" + layout().nodes();
       suggest("kill " + last + labFlag, "cut the power of a node");
       suggest("boot " + last + labFlag, "start it again");
     }

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.image;
 
+import org.personalcontainers.lab.real.CpuArchitecture;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.image;
 
+import org.personalcontainers.lab.real.CpuArchitecture;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;

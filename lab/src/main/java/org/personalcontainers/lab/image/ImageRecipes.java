@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.image;
 
+import org.personalcontainers.lab.real.CpuArchitecture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.image;
 
+import org.personalcontainers.lab.real.CpuArchitecture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.personalcontainers.lab.real.LabHome;

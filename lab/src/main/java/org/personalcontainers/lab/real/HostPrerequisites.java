@@ -28,6 +28,14 @@ public final class HostPrerequisites {
               "losetup", "mount",
               "nsenter", "util-linux"));
 
+  /** On a host with systemd, the emulator's package has already done this. */
+  private static final String REGISTER_EMULATOR =
+      """
+      formats=/proc/sys/fs/binfmt_misc
+      [ -e $formats/register ] || mount -t binfmt_misc binfmt_misc $formats
+      [ -e "$formats/$1" ] || grep '^:' "/usr/lib/binfmt.d/$1.conf" > $formats/register
+      """;
+
   private HostPrerequisites() {}
 
   static void ensure(ProgressReporter progress) {
@@ -38,6 +46,20 @@ public final class HostPrerequisites {
         "node disks need loop devices; start this container with the host's /dev, or run: modprobe"
             + " loop");
     requireDevice("/dev/fuse", "GlusterFS mounts need FUSE; run: modprobe fuse");
+  }
+
+  /** Installs QEMU. For another architecture, also lets the host run the image's programs. */
+  static void ensureQemu(VmSettings vm, ProgressReporter progress) {
+    String machine = vm.architecture().machineName();
+    String qemu = vm.architecture() == CpuArchitecture.AMD64 ? "qemu-system-x86" : "qemu-system-arm";
+    install(missing(Map.of("qemu-system-" + machine, qemu, "ssh", "openssh-client")), progress);
+    requireDevice("/dev/net/tun", "a VM's network needs a tap device; run: modprobe tun");
+    if (vm.architecture() != CpuArchitecture.ofHost()) {
+      if (!Files.exists(Path.of("/usr/lib/binfmt.d/qemu-" + machine + ".conf"))) {
+        install(List.of("qemu-user-static"), progress);
+      }
+      HostCommand.of("sh", "-ec", REGISTER_EMULATOR, "sh", "qemu-" + machine).runChecked();
+    }
   }
 
   /** Installs the Debian package unless the command is already on the PATH. */

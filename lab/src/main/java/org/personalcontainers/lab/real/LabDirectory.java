@@ -45,8 +45,10 @@ record LabDirectory(LabName name, Path path) {
   }
 
   void add(NodeSlot node) {
+    String vm = node.vm().map(it -> " " + it.architecture() + " " + it.memory()).orElse("");
     HostFiles.write(
-        path.resolve("nodes").resolve(node.name().value()), node.host() + " " + node.kind().name());
+        path.resolve("nodes").resolve(node.name().value()),
+        node.host() + " " + node.kind().name() + vm);
   }
 
   SortedSet<Partition> partitions() {
@@ -87,6 +89,9 @@ record LabDirectory(LabName name, Path path) {
     return new NodeSlot(
         new NodeName(file.getFileName().toString()),
         Integer.parseInt(fields[0]),
-        NodeKind.valueOf(fields[1]));
+        NodeKind.valueOf(fields[1]),
+        fields.length > 2
+            ? Optional.of(new VmSettings(CpuArchitecture.parse(fields[2]), fields[3]))
+            : Optional.empty());
   }
 }

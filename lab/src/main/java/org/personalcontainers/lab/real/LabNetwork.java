@@ -62,7 +62,7 @@ final class LabNetwork {
    * Removes the node from the bridge immediately, so that its connections are not closed cleanly.
    */
   void unplug(RealNode node) {
-    HostCommand.of("ip", "link", "set", hostInterface(node), "nomaster").runChecked();
+    HostCommand.of("ip", "link", "set", node.hostInterface(), "nomaster").runChecked();
   }
 
   /** Applies the stored partitions to the running nodes. */
@@ -85,16 +85,15 @@ final class LabNetwork {
    */
   void applyNetemProfile(RealNode node) {
     Optional<NetemProfile> profile = directory.netemProfile(node.name());
-    TrafficShaper hostSide = new TrafficShaper(HostCommand::of, hostInterface(node));
-    TrafficShaper nodeSide =
-        new TrafficShaper(arguments -> node.commandInNetworkNamespace(arguments), "eth0");
+    TrafficShaper hostSide = new TrafficShaper(HostCommand::of, node.hostInterface());
+    TrafficShaper nodeSide = new TrafficShaper(node::command, "eth0");
     for (TrafficShaper shaper : List.of(hostSide, nodeSide)) {
       profile.ifPresentOrElse(shaper::apply, shaper::clear);
     }
   }
 
   private void setBridgePort(RealNode node, boolean isolated) {
-    List<String> command = new ArrayList<>(List.of("ip", "link", "set", hostInterface(node)));
+    List<String> command = new ArrayList<>(List.of("ip", "link", "set", node.hostInterface()));
     command.addAll(isolated ? List.of("nomaster") : List.of("master", subnet.bridge()));
     HostCommand.of(command).runChecked();
   }
@@ -120,27 +119,12 @@ final class LabNetwork {
 
   private void drop(StringBuilder rules, RealNode one, RealNode other) {
     String template = "iifname \"%s\" oifname \"%s\" drop\n";
-    rules.append(template.formatted(hostInterface(one), hostInterface(other)));
-    rules.append(template.formatted(hostInterface(other), hostInterface(one)));
+    rules.append(template.formatted(one.hostInterface(), other.hostInterface()));
+    rules.append(template.formatted(other.hostInterface(), one.hostInterface()));
   }
 
   private static Optional<RealNode> find(Collection<RealNode> nodes, NodeName name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
-  }
-
-  /** Returns the host's end of the node's veth pair. */
-  private static String hostInterface(RealNode node) {
-    String index =
-        HostFiles.read(node.hostPath("/sys/class/net/eth0/iflink"))
-            .orElseThrow(
-                () -> new LabException(node.name() + " has no eth0; kill and boot the node"));
-    return HostFiles.list(Path.of("/sys/class/net")).stream()
-        .filter(
-            device -> HostFiles.read(device.resolve("ifindex")).filter(index::equals).isPresent())
-        .map(device -> device.getFileName().toString())
-        .findFirst()
-        .orElseThrow(
-            () -> new LabException("cannot find the host's veth interface for " + node.name()));
   }
 
   private HostCommand acceptRule(String operation) {

@@ -54,6 +54,7 @@ record LabRegistry(LabHome home, LabDockerEngine engine, DiskPool pool, Progress
               // The disks are about to be deleted, so skip flushing them.
               Ext4Shutdown.shutDownAll(
                   running.stream().flatMap(node -> node.mountedDisks().stream()).toList());
+              running.stream().filter(RealNode::isVm).forEach(RealNode::destroy);
             });
     List<String> containers =
         engine
@@ -72,14 +73,7 @@ record LabRegistry(LabHome home, LabDockerEngine engine, DiskPool pool, Progress
 
   private List<RealNode> running(LabDirectory lab, LabSubnet subnet) {
     return lab.nodes().stream()
-        .map(
-            slot ->
-                new RealNode(
-                    lab.name(),
-                    slot,
-                    subnet,
-                    engine,
-                    new NodeDisks(pool.disksOf(lab.name()).resolve(slot.name().value()))))
+        .map(slot -> new RealNode(home, lab.name(), slot, subnet))
         .filter(RealNode::isRunning)
         .toList();
   }

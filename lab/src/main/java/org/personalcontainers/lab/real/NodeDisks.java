@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * A node's system disk and brick disk: image files in the pool, attached to loop devices while the
- * node runs.
+ * node runs as a container.
  */
 record NodeDisks(Path directory) {
   static final String SYSTEM_SIZE = "4G";
@@ -97,11 +97,11 @@ record NodeDisks(Path directory) {
         .toList();
   }
 
-  private Path system() {
+  Path system() {
     return directory.resolve("system.img");
   }
 
-  private Path brick() {
+  Path brick() {
     return directory.resolve("brick.img");
   }
 

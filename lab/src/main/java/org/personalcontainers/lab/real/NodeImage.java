@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -12,29 +13,37 @@ import java.util.function.Consumer;
  * Also builds a minimal container image that switches its root to such a disk.
  */
 final class NodeImage {
-  private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
+  private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(45);
 
   private final LabHome home;
+  private final CpuArchitecture architecture;
   private final LabDockerEngine engine;
   private final DiskPool pool;
   private final SystemDiskCache disks;
   private final NodeImageRecipe recipe = NodeImageRecipe.current();
 
-  NodeImage(LabHome home, LabDockerEngine engine, DiskPool pool) {
+  NodeImage(LabHome home, CpuArchitecture architecture) {
     this.home = home;
-    this.engine = engine;
-    this.pool = pool;
-    this.disks = new SystemDiskCache(pool.baseImages());
+    this.architecture = architecture;
+    this.engine = new LabDockerEngine(home);
+    this.pool = new DiskPool(home);
+    this.disks =
+        new SystemDiskCache(
+            isNative() ? pool.baseImages() : pool.baseImages().resolve(architecture.toString()));
   }
 
   /** Returns the name of the container image that boots a system disk. */
-  String bootImage() {
-    return "personal-containers-lab:" + recipe.bootImageHash();
+  static String bootImage() {
+    return "personal-containers-lab:" + NodeImageRecipe.current().bootImageHash();
+  }
+
+  private boolean isNative() {
+    return architecture == CpuArchitecture.ofHost();
   }
 
   /** Returns the system disk without the project's packages. */
   Path plain() {
-    return pool.baseImages().resolve(recipe.hash() + ".img");
+    return disks.directory().resolve(recipe.hash() + ".img");
   }
 
   void ensureBuilt(ProgressReporter progress) {
@@ -42,19 +51,29 @@ final class NodeImage {
       build(progress);
     }
     disks.markUsed(plain(), Instant.now());
+  }
+
+  void ensureBootImage(ProgressReporter progress) {
     if (!engine.docker("image", "inspect", bootImage()).run().ok()) {
-      importBootImage();
+      try (LabLock _ = LabLock.home(home, progress)) {
+        ensureBuilt(progress);
+        importBootImage();
+      }
     }
   }
 
-  /** Returns a system disk with the given Docker version and packages installed. */
-  Path withPackages(LabDockerVersion docker, BuiltPackages packages, ProgressReporter progress) {
+  /** Returns a system disk with the given Docker version and packages, for a container or a VM. */
+  Path withPackages(
+      LabDockerVersion docker, boolean vm, BuiltPackages packages, ProgressReporter progress) {
     Path base =
         switch (docker) {
           case V26 -> plain();
           case V28 ->
               derive(plain(), recipe.docker28Hash(), "Docker 28", this::installDocker28, progress);
         };
+    if (vm) {
+      base = derive(base, recipe.vmHash(), "the kernel", this::installKernel, progress);
+    }
     return packages.files().isEmpty()
         ? base
         : derive(base, packages.hash(), packages.toString(), packages::installInto, progress);
@@ -78,24 +97,40 @@ final class NodeImage {
   }
 
   private void installDocker28(Path tree) {
-    Path script = home.build().resolve("docker-28.sh");
-    HostFiles.write(script, recipe.docker28Script());
-    HostCommand.of("sh", script.toString(), tree.toString(), DebianMirror.ofHost())
-        .withTimeout(BUILD_TIMEOUT)
-        .runChecked();
+    if (!isNative()) {
+      throw new LabException.InvalidRequestException(
+          "Docker 28 is available only for the host's architecture; use --docker 26");
+    }
+    runScript(recipe.docker28Script(), tree.toString(), DebianMirror.ofHost());
+  }
+
+  private void installKernel(Path tree) {
+    runScript(
+        recipe.vmScript(),
+        tree.toString(),
+        DebianMirror.ofHost(),
+        recipe.suite(),
+        architecture.toString());
+  }
+
+  private void runScript(String text, String... arguments) {
+    Path script = home.build().resolve("script.sh");
+    HostFiles.write(script, text);
+    List<String> command = new ArrayList<>(List.of("sh", script.toString()));
+    command.addAll(List.of(arguments));
+    HostCommand.of(command).withTimeout(BUILD_TIMEOUT).runChecked();
   }
 
   private void build(ProgressReporter progress) {
     pool.requireFreeSpace();
-    progress.report("Building the node image (once per recipe; two to four minutes).");
+    progress.report(
+        "Building the node image (once per recipe; "
+            + (isNative() ? "two to four minutes)." : "about 15 minutes, because it is emulated)."));
     clearBuild();
     HostFiles.createDirectory(tree());
     installDebian(progress);
     progress.report("  node packages");
-    HostFiles.write(home.build().resolve("build-tree.sh"), recipe.buildScript());
-    HostCommand.of("sh", home.build().resolve("build-tree.sh").toString(), tree().toString())
-        .withTimeout(BUILD_TIMEOUT)
-        .runChecked();
+    runScript(recipe.buildScript(), tree().toString());
     progress.report("  system disk");
     createDisk();
     clearBuild();
@@ -103,12 +138,12 @@ final class NodeImage {
 
   private void installDebian(ProgressReporter progress) {
     String image = "debian:" + recipe.suite();
-    if (engine.docker("pull", "-q", image).withTimeout(Duration.ofMinutes(3)).run().ok()) {
+    if (isNative() && engine.docker("pull", "-q", image).withTimeout(Duration.ofMinutes(3)).run().ok()) {
       progress.report("  Debian " + recipe.suite() + " from the image " + image);
       exportInto(image);
     } else {
       progress.report(
-          "  Debian " + recipe.suite() + " with debootstrap (no image registry is reachable)");
+          "  Debian " + recipe.suite() + " with debootstrap");
       debootstrap();
     }
   }
@@ -131,6 +166,7 @@ final class NodeImage {
     HostCommand.of(
             "debootstrap",
             "--variant=minbase",
+"--arch=" + architecture,
             recipe.suite(),
             tree().toString(),
             DebianMirror.ofHost())
@@ -139,8 +175,8 @@ final class NodeImage {
   }
 
   private void createDisk() {
-    HostFiles.createDirectory(pool.baseImages());
-    Path temporary = pool.baseImages().resolve(".fresh.img");
+    HostFiles.createDirectory(disks.directory());
+    Path temporary = disks.directory().resolve(".fresh.img");
     HostFiles.delete(temporary);
     HostCommand.of(
             "mkfs.ext4",
@@ -180,7 +216,7 @@ final class NodeImage {
 
   private void install(Path base, Consumer<Path> installer, Path disk) {
     clearBuild();
-    Path temporary = pool.baseImages().resolve(".fresh.img");
+    Path temporary = disks.directory().resolve(".fresh.img");
     DiskPool.copy(base, temporary);
     HostFiles.createDirectory(tree());
     HostCommand.of("mount", "-o", "loop", temporary.toString(), tree().toString()).runChecked();
@@ -208,6 +244,6 @@ final class NodeImage {
   }
 
   private Path busybox() {
-    return pool.baseImages().resolve(recipe.hash() + ".busybox");
+    return disks.directory().resolve(recipe.hash() + ".busybox");
   }
 }

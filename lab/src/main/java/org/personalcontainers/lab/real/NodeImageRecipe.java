@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Objects;
 
 /** The inputs of the node image, identified by their hash. */
-record NodeImageRecipe(String buildScript, String initScript, String docker28Script) {
+record NodeImageRecipe(String buildScript, String initScript, String docker28Script, String vmScript) {
   static NodeImageRecipe current() {
     return new NodeImageRecipe(
-        resource("build-tree.sh"), resource("lab-init"), resource("docker-28.sh"));
+        resource("build-tree.sh"), resource("lab-init"), resource("docker-28.sh"), resource("vm-tree.sh"));
   }
 
   String suite() {
@@ -36,6 +36,11 @@ record NodeImageRecipe(String buildScript, String initScript, String docker28Scr
   /** Returns the hash of the inputs of the system disk with Docker 28. */
   String docker28Hash() {
     return hashOfTexts(List.of(hash(), docker28Script));
+  }
+
+  /** Returns the hash of the inputs of a VM's system disk. */
+  String vmHash() {
+    return hashOfTexts(List.of(hash(), vmScript));
   }
 
   private static String hashOfTexts(List<String> texts) {

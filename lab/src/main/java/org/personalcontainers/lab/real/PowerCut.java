@@ -7,14 +7,11 @@ import java.util.List;
 /**
  * Simulates a power cut: disconnects the network, shuts down the disks, then kills the processes.
  */
-record PowerCut(LabDockerEngine engine, LabNetwork network) {
+record PowerCut(LabNetwork network) {
   void apply(List<RealNode> nodes) {
     List<Path> disks = nodes.stream().flatMap(node -> node.mountedDisks().stream()).toList();
     Parallel.forEach(nodes, network::unplug);
     Ext4Shutdown.shutDownAll(disks);
-    List<String> arguments = new ArrayList<>(List.of("rm", "-f"));
-    nodes.forEach(node -> arguments.add(node.container()));
-    engine.docker(arguments).runChecked();
-    Parallel.forEach(nodes, node -> node.disks().detach());
+    Parallel.forEach(nodes, RealNode::destroy);
   }
 }

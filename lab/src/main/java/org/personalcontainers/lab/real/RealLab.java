@@ -17,7 +17,6 @@ public final class RealLab implements AutoCloseable {
   private final LabDirectory directory;
   private final LabDockerEngine engine;
   private final DiskPool pool;
-  private final NodeImage image;
   private final ProgressReporter progress;
 
   private RealLab(LabHome home, LabName name, ProgressReporter progress) {
@@ -25,7 +24,6 @@ public final class RealLab implements AutoCloseable {
     this.directory = home.lab(name);
     this.engine = new LabDockerEngine(home);
     this.pool = new DiskPool(home);
-    this.image = new NodeImage(home, engine, pool);
     this.progress = progress;
   }
 
@@ -42,32 +40,23 @@ public final class RealLab implements AutoCloseable {
    * {@code lab.docker} selects their Docker version.
    */
   public void up(int nodes, Collection<NodeName> plainHosts) {
-    up(
-        nodes,
-        plainHosts,
-        Optional.ofNullable(System.getProperty("lab.docker")).map(LabDockerVersion::parse));
+    up(new LabLayout(nodes, List.copyOf(plainHosts)));
+  }
+
+  public void up(LabLayout layout) {
+    up(layout, Optional.ofNullable(System.getProperty("lab.docker")).map(LabDockerVersion::parse));
   }
 
   /** A Docker version applies to all nodes that are created or wiped from now on. */
-  public void up(int nodes, Collection<NodeName> plainHosts, Optional<LabDockerVersion> docker) {
-    LabLayout layout = new LabLayout(nodes, List.copyOf(plainHosts));
-    HostPrerequisites.ensure(progress);
-    Path baseImage;
-    try (LabLock _ = LabLock.home(home, progress)) {
-      register();
-      image.ensureBuilt(progress);
-      docker.ifPresent(directory::save);
-      boolean hasNodes =
-          nodes > 0 || directory.nodes().stream().anyMatch(slot -> slot.kind() == NodeKind.NODE);
-      baseImage = hasNodes ? nodeDisk() : image.plain();
-      network().create();
-    }
+  public void up(LabLayout layout, Optional<LabDockerVersion> docker) {
+    upWithoutNodes();
+    docker.ifPresent(directory::save);
     layout.assignSlots(directory);
     List<RealNode> stopped = nodes().stream().filter(node -> !node.isRunning()).toList();
+    createDisks(stopped.stream().filter(node -> !node.disks().exist()).toList());
     if (!stopped.isEmpty()) {
       progress.report("Booting " + names(stopped) + ".");
     }
-    Parallel.forEach(stopped, node -> createMissingDisks(node, baseImage));
     bootAll(stopped, BrickDiskState.ATTACHED);
   }
 
@@ -78,7 +67,7 @@ public final class RealLab implements AutoCloseable {
     new LabLayout((int) present + count, List.of()).assignSlots(directory);
     List<RealNode> added =
         nodes().stream().filter(node -> !existing.contains(node.name())).toList();
-    added.forEach(node -> node.disks().create(baseImageFor(node)));
+    createDisks(added);
     bootAll(added, BrickDiskState.ATTACHED);
     return added;
   }
@@ -130,7 +119,7 @@ public final class RealLab implements AutoCloseable {
 
   public List<RealNode> nodes() {
     LabSubnet subnet = subnet();
-    return directory.nodes().stream().map(slot -> node(slot, subnet)).toList();
+    return directory.nodes().stream().map(slot -> new RealNode(home, name(), slot, subnet)).toList();
   }
 
   public RealNode node(String name) {
@@ -159,7 +148,7 @@ public final class RealLab implements AutoCloseable {
     List<RealNode> targets = names.stream().distinct().map(this::node).toList();
     targets.forEach(RealNode::requireRunning);
     try (LabLock _ = LabLock.network(directory)) {
-      new PowerCut(engine, network()).apply(targets);
+      new PowerCut(network()).apply(targets);
     }
   }
 
@@ -178,10 +167,6 @@ public final class RealLab implements AutoCloseable {
   public void attach(NodeName name) {
     RealNode node = node(name);
     node.requireRunning();
-    if (node.disks().isBrickAttached()) {
-      throw new LabException.InvalidRequestException(
-          "the brick disk of " + name + " is already attached");
-    }
     node.attachBrick();
   }
 
@@ -282,7 +267,10 @@ public final class RealLab implements AutoCloseable {
   }
 
   private List<SystemState> bootAll(List<RealNode> stopped, BrickDiskState brickDisk) {
-    Parallel.forEach(stopped, node -> node.start(image.bootImage(), brickDisk));
+    if (!stopped.stream().allMatch(RealNode::isVm)) {
+      image(CpuArchitecture.ofHost()).ensureBootImage(progress);
+    }
+    Parallel.forEach(stopped, node -> node.start(brickDisk));
     applyPartitions();
     stopped.forEach(network()::applyNetemProfile);
     return Parallel.map(stopped, RealNode::awaitBooted);
@@ -294,31 +282,30 @@ public final class RealLab implements AutoCloseable {
     }
   }
 
-  private void createMissingDisks(RealNode node, Path baseImage) {
-    if (!node.disks().exist()) {
-      node.disks().create(node.kind() == NodeKind.NODE ? baseImage : image.plain());
-    }
+  private void createDisks(List<RealNode> nodes) {
+    Parallel.forEach(nodes, node -> node.disks().create(baseImageFor(node)));
   }
 
   private Path baseImageFor(RealNode node) {
-    return switch (node.kind()) {
-      case NODE -> {
-        try (LabLock _ = LabLock.home(home, progress)) {
-          yield nodeDisk();
-        }
-      }
-      case PLAIN_HOST -> image.plain();
-    };
+    Optional<VmSettings> vm = node.slot().vm();
+    NodeImage image = image(vm.map(VmSettings::architecture).orElseGet(CpuArchitecture::ofHost));
+    try (LabLock _ = LabLock.home(home, progress)) {
+      vm.ifPresent(settings -> HostPrerequisites.ensureQemu(settings, progress));
+      image.ensureBuilt(progress);
+      return switch (node.kind()) {
+        case NODE ->
+            image.withPackages(
+                directory.dockerVersion().orElse(LabDockerVersion.V26),
+                node.isVm(),
+                BuiltPackages.fromCheckout(),
+                progress);
+        case PLAIN_HOST -> image.plain();
+      };
+    }
   }
 
-  private Path nodeDisk() {
-    LabDockerVersion docker = directory.dockerVersion().orElse(LabDockerVersion.V26);
-    return image.withPackages(docker, BuiltPackages.fromCheckout(), progress);
-  }
-
-  private RealNode node(NodeSlot slot, LabSubnet subnet) {
-    NodeDisks disks = new NodeDisks(pool.disksOf(name()).resolve(slot.name().value()));
-    return new RealNode(name(), slot, subnet, engine, disks);
+  private NodeImage image(CpuArchitecture architecture) {
+    return new NodeImage(home, architecture);
   }
 
   private List<RealNode> running() {

@@ -10,26 +10,29 @@ import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.spec.NodeName;
 
-/** A lab machine: its disks and, while it runs, its container. */
+/** A lab machine: its disks and, while it runs, its container or virtual machine. */
 public final class RealNode {
   static final String LAB_LABEL = "org.personalcontainers.lab";
 
   private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
+  private static final int EMULATION_TIMEOUT_FACTOR = 5;
   private static final String ENVIRONMENT =
       "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-  private final LabName lab;
   private final NodeSlot slot;
   private final LabSubnet subnet;
-  private final LabDockerEngine engine;
   private final NodeDisks disks;
+  private final NodeMachine machine;
 
-  RealNode(LabName lab, NodeSlot slot, LabSubnet subnet, LabDockerEngine engine, NodeDisks disks) {
-    this.lab = lab;
+  RealNode(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet) {
     this.slot = slot;
     this.subnet = subnet;
-    this.engine = engine;
-    this.disks = disks;
+    this.disks = new NodeDisks(new DiskPool(home).disksOf(lab).resolve(slot.name().value()));
+    this.machine =
+        slot.vm()
+            .<NodeMachine>map(vm -> new NodeVm(home, slot, vm, subnet, disks))
+            .orElseGet(() -> new NodeContainer(home, lab, slot, subnet, disks));
   }
 
   public NodeName name() {
@@ -45,7 +48,18 @@ public final class RealNode {
   }
 
   public boolean isRunning() {
-    return pid().isPresent();
+    return machine.pid().isPresent();
+  }
+
+  public boolean isVm() {
+    return slot.vm().isPresent();
+  }
+
+  /** Returns the timeout, or a longer one if the node is an emulated machine. */
+  public Duration scaled(Duration timeout) {
+    return slot.vm().filter(VmSettings::isEmulated).isPresent()
+        ? timeout.multipliedBy(EMULATION_TIMEOUT_FACTOR)
+        : timeout;
   }
 
   void requireRunning() {
@@ -72,12 +86,12 @@ public final class RealNode {
 
   /** Runs a command with a custom timeout and returns its output. Throws if it fails. */
   public String outputWithin(Duration timeout, String... arguments) {
-    return command(List.of(arguments)).withTimeout(timeout).output();
+    return command(List.of(arguments)).withTimeout(scaled(timeout)).output();
   }
 
   /** Runs a command with a custom timeout and returns the result, whatever the exit code. */
   public CommandResult runWithin(Duration timeout, String... arguments) {
-    return command(List.of(arguments)).withTimeout(timeout).run();
+    return command(List.of(arguments)).withTimeout(scaled(timeout)).run();
   }
 
   /** Runs a shell script on the node and returns its output. Throws if it fails. */
@@ -87,12 +101,15 @@ public final class RealNode {
 
   /** Runs a command on the user's terminal and returns its exit code. */
   public int runInteractive(List<String> arguments) {
-    return command(arguments).runInteractive();
+    return command(arguments, System.console() != null).runInteractive();
   }
 
-  /** Returns the path at which the host can access a file on the node, such as /run/docker.sock. */
+  /**
+   * Returns the path at which the host can access a file on a container node, such as
+   * /run/docker.sock.
+   */
   public Path hostPath(String path) {
-    return Path.of("/proc", Long.toString(initPid()), "root").resolve(path.substring(1));
+    return NodeContainer.hostPath(initPid(), path);
   }
 
   /** Loads an image archive into the node's Docker Engine and returns Docker's output. */
@@ -103,25 +120,44 @@ public final class RealNode {
     }
     return command(List.of("docker", "load"))
         .withInput(imageTar)
-        .withTimeout(Duration.ofMinutes(10))
+        .withTimeout(scaled(Duration.ofMinutes(10)))
         .output();
   }
 
-  HostCommand command(List<String> arguments) {
-    List<String> command = new ArrayList<>();
-    command.addAll(
-        List.of("nsenter", "-t", Long.toString(initPid()), "-a", "--", "/usr/bin/env", "-i"));
-    command.addAll(List.of(ENVIRONMENT, "HOME=/root", "LANG=C.UTF-8"));
-    Optional.ofNullable(System.getenv("TERM")).ifPresent(term -> command.add("TERM=" + term));
-    command.addAll(arguments);
-    return HostCommand.of(command);
+  /** Reboots the node from the inside, and waits until it has started again. */
+  public SystemState reboot() {
+    String previous = bootId().orElseThrow();
+    run("systemctl", "reboot");
+    Await.until(
+        scaled(BOOT_TIMEOUT.multipliedBy(2)),
+        Duration.ofMillis(500),
+        name() + " to reboot",
+        () -> bootId().filter(id -> !id.equals(previous)).isPresent());
+    return awaitBooted();
   }
 
-  HostCommand commandInNetworkNamespace(List<String> arguments) {
+  /** Returns empty while the node is off or has not started systemd. */
+  private Optional<String> bootId() {
+    List<String> cat = List.of("/bin/cat", "/proc/sys/kernel/random/boot_id");
+    return machine
+        .pid()
+        .filter(machine::hasSystemd)
+        .map(pid -> HostCommand.of(machine.commandLine(pid, cat, false)).run())
+        .filter(CommandResult::ok)
+        .map(CommandResult::text);
+  }
+
+  HostCommand command(List<String> arguments) {
+    return command(arguments, false);
+  }
+
+  private HostCommand command(List<String> arguments, boolean terminal) {
     List<String> command =
-        new ArrayList<>(List.of("nsenter", "-t", Long.toString(initPid()), "-n", "--"));
+        new ArrayList<>(List.of("/usr/bin/env", "-i", ENVIRONMENT, "HOME=/root", "LANG=C.UTF-8"));
+    Optional.ofNullable(System.getenv("TERM")).ifPresent(term -> command.add("TERM=" + term));
     command.addAll(arguments);
-    return HostCommand.of(command);
+    return HostCommand.of(machine.commandLine(pid(), command, terminal))
+        .withTimeout(scaled(COMMAND_TIMEOUT));
   }
 
   NodeDisks disks() {
@@ -132,83 +168,56 @@ public final class RealNode {
     return slot;
   }
 
-  void start(String image, BrickDiskState brickDisk) {
-    // Removes what a host crash may have left behind.
-    engine.docker("rm", "-f", container()).run();
-    disks.detach();
-    List<String> arguments = new ArrayList<>(List.of("run", "-d", "--name", container()));
-    arguments.addAll(List.of("--label", LAB_LABEL + "=" + lab, "--hostname", name().value()));
-    arguments.addAll(List.of("--network", LabNetwork.nameFor(lab), "--ip", address()));
-    arguments.addAll(ContainerPrivileges.RUN_OPTIONS);
-    arguments.addAll(List.of("--device", disks.attachSystem() + ":/dev/sys"));
-    switch (brickDisk) {
-      case ATTACHED -> arguments.addAll(List.of("--device", disks.attachBrick() + ":/dev/brick"));
-      case DETACHED -> {}
-    }
-    arguments.addAll(List.of(image, "/lab-init", subnet.macAddress(slot.host())));
-    engine.docker(arguments).runChecked();
+  void start(BrickDiskState brickDisk) {
+    machine.start(brickDisk);
+  }
+
+  /** Kills the node's processes and releases its disks. */
+  void destroy() {
+    machine.destroy();
   }
 
   /** Waits until systemd has finished starting, and returns the system state. */
   SystemState awaitBooted() {
     Await.until(
-        BOOT_TIMEOUT,
+        scaled(BOOT_TIMEOUT),
         "systemd on " + name(),
-        () -> !isRunning() || Files.exists(hostPath("/run/systemd/private")));
+        () -> machine.pid().map(machine::hasSystemd).orElse(true));
     if (!isRunning()) {
-      throw new LabException(
-          name() + " did not boot: " + engine.docker("logs", container()).run().errorSummary());
+      throw new LabException(name() + " did not boot: " + machine.consoleOutput());
     }
     return SystemState.parse(
-        command(List.of("systemctl", "is-system-running", "--wait"))
-            .withTimeout(BOOT_TIMEOUT)
-            .run()
-            .text());
+        runWithin(BOOT_TIMEOUT, "systemctl", "is-system-running", "--wait").text());
   }
 
-  /** Returns one mount point for each of the node's disks, as a host path. */
+  /** Returns one mount point for each of the node's disks that the host's kernel has mounted. */
   List<Path> mountedDisks() {
-    Map<String, Path> byDevice = new LinkedHashMap<>();
-    for (String line :
-        HostFiles.read(Path.of("/proc/" + initPid() + "/mountinfo")).orElse("").lines().toList()) {
-      String[] fields = line.split(" ");
-      if (fields[2].startsWith("7:") && fields[3].equals("/") && line.contains(" - ext4 ")) {
-        byDevice.putIfAbsent(fields[2], hostPath(fields[4]));
-      }
-    }
-    return List.copyOf(byDevice.values());
+    return machine.mountedDisks(pid());
   }
 
   void attachBrick() {
-    String device = disks.attachBrick();
-    String number = device.substring("/dev/loop".length());
-    HostCommand.of("mknod", hostPath("/dev/brick").toString(), "b", "7", number).runChecked();
+    machine.attachBrick(pid());
   }
 
-  String container() {
-    return lab + "." + name();
+  String hostInterface() {
+    return machine.hostInterface(pid());
   }
 
-  /** Returns the host PID of the node's init process. */
+  /** Returns the host PID of a container node's init process. */
   public long initPid() {
-    return pid()
+    if (isVm()) {
+      throw new LabException.InvalidRequestException(
+          name() + " is a VM, so the host cannot access its files; use a container node for this");
+    }
+    return pid();
+  }
+
+  private long pid() {
+    return machine
+        .pid()
         .orElseThrow(
             () ->
                 new LabException(name() + " is off; to start it, run: ./pcctl lab boot " + name()));
-  }
-
-  private Optional<Long> pid() {
-    CommandResult output =
-        engine.docker("inspect", "--type", "container", "-f", "{{.State.Pid}}", container()).run();
-    if (!output.ok() && !output.err().contains("No such")) {
-      throw new LabException(
-          "the lab's Docker Engine is not responding, perhaps because the machine restarted; to"
-              + " start it and its nodes, run: ./pcctl lab up --bare --lab "
-              + lab);
-    }
-    return output.ok() && !output.text().equals("0")
-        ? Optional.of(Long.parseLong(output.text()))
-        : Optional.empty();
   }
 
   @Override

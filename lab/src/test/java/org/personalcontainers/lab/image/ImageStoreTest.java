@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.image;
 
+import org.personalcontainers.lab.real.CpuArchitecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

@@ -150,7 +150,7 @@ class NetworkFaultsTest {
   }
 
   private static String shaping(RealNode node) {
-    return node.commandInNetworkNamespace(List.of("tc", "qdisc", "show", "dev", "eth0")).output();
+    return node.output("tc", "qdisc", "show", "dev", "eth0");
   }
 
   private static boolean reaches(RealNode from, RealNode to) {

@@ -55,8 +55,7 @@ class PowerCutTest {
     writeFiles(lab);
     RealNode node = lab.node("pi1");
 
-    engine().docker("rm", "-f", node.container()).runChecked();
-    node.disks().detach();
+    node.destroy();
     lab.boot(node.name(), BrickDiskState.ATTACHED);
 
     assertEquals(List.of(SIZE, SIZE, SIZE, SIZE), sizes(node, "unsynced"));
@@ -95,9 +94,5 @@ class PowerCutTest {
 
   private static List<NodeName> names(RealLab lab) {
     return lab.nodes().stream().map(RealNode::name).toList();
-  }
-
-  private static LabDockerEngine engine() {
-    return new LabDockerEngine(LabHome.fromEnvironment());
   }
 }

@@ -25,4 +25,10 @@ public @interface RealNodes {
 
   /** The names of additional machines on the same network, without the project's packages. */
   String[] plainHosts() default {};
+
+  /** The names of the nodes that are virtual machines. */
+  String[] vms() default {};
+
+  /** The CPU architecture of the virtual machines, if it is not that of the host. */
+  String architecture() default "";
 }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -28,8 +29,21 @@ final class RealNodesExtension implements BeforeAllCallback, ParameterResolver {
     if (settings.value() == 0 && settings.plainHosts().length == 0) {
       lab.upWithoutNodes();
     } else {
-      lab.up(settings.value(), Arrays.stream(settings.plainHosts()).map(NodeName::new).toList());
+      lab.up(layout(settings));
     }
+  }
+
+  private static LabLayout layout(RealNodes settings) {
+    VmSettings vm =
+        new VmSettings(
+            settings.architecture().isEmpty()
+                ? CpuArchitecture.ofHost()
+                : CpuArchitecture.parse(settings.architecture()),
+            VmSettings.DEFAULT_MEMORY);
+    return new LabLayout(
+        settings.value(),
+        Arrays.stream(settings.plainHosts()).map(NodeName::new).toList(),
+        Arrays.stream(settings.vms()).collect(Collectors.toMap(NodeName::new, _ -> vm)));
   }
 
   @Override
