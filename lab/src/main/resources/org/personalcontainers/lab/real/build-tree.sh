@@ -41,12 +41,6 @@ in_tree systemctl -q enable docker.service containerd.service glusterd.service s
 in_tree dpkg-divert --quiet --local --rename --add "$(in_tree dpkg -L glusterfs-common | grep '/gsyncd$')"
 
 mkdir -p "$tree/etc/systemd/system/docker.service.d" "$tree/gluster" "$tree/opt/docker"
-# Lab nodes cannot reach a registry, so Swarm would wait 20 s before it starts each container.
-# Do not set this on a real node: Swarm would no longer pull missing images.
-cat > "$tree/etc/systemd/system/docker.service.d/lab.conf" <<'UNIT'
-[Service]
-Environment=DOCKER_SERVICE_PREFER_OFFLINE_IMAGE=1
-UNIT
 
 # Mount the brick disk with a unit, because systemd ignores block devices in fstab inside a container.
 cat > "$tree/etc/systemd/system/gluster.mount" <<'UNIT'
@@ -92,4 +86,6 @@ rm -f "$tree"/etc/ssh/ssh_host_*_key* "$tree/var/lib/glusterd/glusterd.info" "$t
 in_tree apt-get -q clean
 rm -f "$tree"/etc/apt/apt.conf.d/host-* "$tree/root/host-ca.crt" "$tree/usr/sbin/policy-rc.d"
 rm -rf "$tree"/var/lib/apt/lists/* "$tree"/var/cache/apt/*.bin "$tree"/usr/share/doc/* "$tree"/usr/share/man/* "$tree"/var/log/*.log "$tree"/var/log/apt
+# Swarm tries to pull the image before it starts a container. Without a name server, that fails at once.
+# With an unreachable one, such as the host's, it takes 20 s.
 echo '# Lab nodes have no DNS server.' > "$tree/etc/resolv.conf"

@@ -35,7 +35,8 @@ class PrivateRegistryOnNodesTest {
 
   @BeforeAll
   void deployRegistry(RealLab lab) {
-    lab.nodes().parallelStream().forEach(PrivateRegistryOnNodesTest::enablePulls);
+    // Docker accepts the self-signed certificate on loopback.
+    lab.nodes().forEach(node -> node.shell("echo 127.0.0.1 " + HOST + " >> /etc/hosts"));
     cluster = CatalogueCluster.withTraefik(lab);
     first = cluster.first();
     cluster.load("registry");
@@ -43,21 +44,6 @@ class PrivateRegistryOnNodesTest {
         "registry", "DOMAIN=" + CatalogueCluster.DOMAIN, "REGISTRY_VERSION=2.8.3", "GC_HOUR=24");
     password = cluster.password("registry", "ADMIN_PASSWORD");
     awaitRegistry();
-  }
-
-  /** Lab nodes normally never pull. Docker accepts the self-signed certificate on loopback. */
-  private static void enablePulls(RealNode node) {
-    node.outputWithin(
-        TIMEOUT,
-        "sh",
-        "-ec",
-        """
-        echo 127.0.0.1 %s >> /etc/hosts
-        rm /etc/systemd/system/docker.service.d/lab.conf
-        systemctl daemon-reload
-        systemctl restart docker
-        """
-            .formatted(HOST));
   }
 
   private void awaitRegistry() {

@@ -57,7 +57,7 @@ class RegistryOnNodesTest {
         .waitingFor(Wait.forHttp("/v2/").forStatusCode(401))
         .start();
     registry = container.address() + ":" + PORT;
-    lab.nodes().forEach(this::enablePulls);
+    lab.nodes().forEach(this::allowPlainHttp);
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.awaitJoinRequests();
@@ -66,14 +66,12 @@ class RegistryOnNodesTest {
     push("web:1.0.0", serving("one"), "");
   }
 
-  /** Lab nodes normally never pull. */
-  private void enablePulls(RealNode node) {
+  private void allowPlainHttp(RealNode node) {
     node.shell(
         """
-        rm /etc/systemd/system/docker.service.d/lab.conf
         mkdir -p /etc/docker
         echo '{"insecure-registries": ["%s"]}' > /etc/docker/daemon.json
-        systemctl daemon-reload && systemctl restart docker
+        systemctl restart docker
         """
             .formatted(registry));
   }
