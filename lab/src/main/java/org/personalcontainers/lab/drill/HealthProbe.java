@@ -16,11 +16,11 @@ import org.personalcontainers.lab.real.RealNode;
  *
  * @param report empty if the command printed no status
  */
-record HealthProbe(CommandResult result, double seconds, Optional<HealthReport> report) {
+public record HealthProbe(CommandResult result, double seconds, Optional<HealthReport> report) {
   /** The part of the status that the drills read. */
   public record Output(HealthReport health) {}
 
-  static HealthProbe run(RealNode node) {
+  public static HealthProbe run(RealNode node) {
     long startNanos = System.nanoTime();
     CommandResult result =
         node.runWithin(Duration.ofMinutes(2), "pcctl", "cluster", "status", "--output", "json");
@@ -34,19 +34,19 @@ record HealthProbe(CommandResult result, double seconds, Optional<HealthReport> 
   }
 
   /** Returns the findings that are not advice. */
-  List<Finding> problems() {
+  public List<Finding> problems() {
     return report.stream()
         .flatMap(health -> health.findings().stream())
         .filter(finding -> finding.severity() != Severity.INFO)
         .toList();
   }
 
-  boolean isHealthy() {
+  public boolean isHealthy() {
     return result.ok() && report.isPresent() && problems().isEmpty();
   }
 
   /** Returns the codes and subjects of the problems, or the error of the command. */
-  String summary() {
+  public String summary() {
     if (report.isEmpty()) {
       return "no status: " + result.errorSummary();
     }

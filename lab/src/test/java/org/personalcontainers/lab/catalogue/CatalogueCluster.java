@@ -15,11 +15,11 @@ import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RetryingCli;
 
 /** A bootstrapped cluster on which tests deploy catalogue stacks. */
-record CatalogueCluster(RealLab lab) {
+public record CatalogueCluster(RealLab lab) {
   static final String DOMAIN = "lab.test";
 
   /** Bootstraps the cluster, unless the lab already has one. */
-  static CatalogueCluster bootstrap(RealLab lab) {
+  public static CatalogueCluster bootstrap(RealLab lab) {
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.bootstrap();
@@ -36,7 +36,7 @@ record CatalogueCluster(RealLab lab) {
     return cluster;
   }
 
-  RealNode first() {
+  public RealNode first() {
     return nodes().getFirst();
   }
 
@@ -45,7 +45,7 @@ record CatalogueCluster(RealLab lab) {
   }
 
   /** Loads lab images on the nodes that do not have them. */
-  void load(String... images) {
+  public void load(String... images) {
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), System.out::println);
     for (String image : images) {
       Path archive = store.archive(image);
@@ -57,7 +57,7 @@ record CatalogueCluster(RealLab lab) {
   }
 
   /** Adds lines to a top-level section of cluster.yml. */
-  void addToSpec(String section, String lines) {
+  public void addToSpec(String section, String lines) {
     String heading = "\n" + section + ":\n";
     String spec = pcctl("cluster", "show", "--output", "yaml");
     assertTrue(spec.contains(heading), spec);
@@ -66,7 +66,7 @@ record CatalogueCluster(RealLab lab) {
   }
 
   /** Deploys a catalogue stack with settings such as DOMAIN=lab.test, and returns the output. */
-  String deploy(String stack, String... settings) {
+  public String deploy(String stack, String... settings) {
     return pcctl(
         Stream.concat(
                 Stream.of("stack", "deploy", stack, "--yes"),
@@ -85,7 +85,7 @@ record CatalogueCluster(RealLab lab) {
   }
 
   /** Runs pcctl on the first node and returns its standard output. Fails the test on an error. */
-  String pcctl(String... arguments) {
+  public String pcctl(String... arguments) {
     String[] command =
         Stream.concat(Stream.of("pcctl"), Stream.of(arguments)).toArray(String[]::new);
     CommandResult result = RetryingCli.run(first(), command);
