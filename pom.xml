@@ -48,7 +48,7 @@
 
     <!-- check: fail on unformatted Java files; write: format them. -->
     <format>check</format>
-    <!-- Test tiers: the profiles e2e and e2e-full override these. See CONTRIBUTING.md. -->
+    <!-- Test tiers: the profiles e2e and e2e-full override the excluded tags. See CONTRIBUTING.md. -->
     <tests.excluded>e2e</tests.excluded>
     <sim.seeds>1000</sim.seeds>
     <micrometer.version>1.17.2</micrometer.version>
@@ -532,11 +532,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- Runs every test, and ten times as many simulator seeds. Requires root. -->
+      <!-- Lets -Dtest select any real-node test. Requires root. "./pcctl lab test" runs them all. -->
       <id>e2e-full</id>
       <properties>
         <tests.excluded>none() &amp; any()</tests.excluded>
-        <sim.seeds>10000</sim.seeds>
       </properties>
     </profile>
     <profile>

@@ -23,6 +23,7 @@ import org.personalcontainers.lab.commands.LabWipeCommand;
 import org.personalcontainers.lab.drill.DrillCommand;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabName;
+import org.personalcontainers.lab.shard.LabTestCommand;
 import org.personalcontainers.lab.sim.SimCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -68,6 +69,7 @@ public final class Lab {
         .addSubcommand("bench", new BenchCommand())
         .addSubcommand("drill", new DrillCommand())
         .addSubcommand("sim", new SimCommand())
+        .addSubcommand("test", new LabTestCommand())
         .registerConverter(LabName.class, withPlainErrors(LabName::new))
         .registerConverter(NodeName.class, withPlainErrors(NodeName::new))
         .setExecutionExceptionHandler(Lab::handleException);

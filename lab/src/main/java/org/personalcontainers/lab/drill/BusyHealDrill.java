@@ -81,11 +81,12 @@ final class BusyHealDrill implements Drill {
   /** Runs pcctl on each node in turn until the time is up. */
   private static void runCommands(DrillContext context, RealNode writer) {
     List<RealNode> nodes = context.nodes();
+    Duration duration = context.fullOrShort(DURATION, Duration.ofMinutes(2));
     long startNanos = System.nanoTime();
     int count = 0;
     int failed = 0;
     int duringHeal = 0;
-    while (DrillContext.secondsSince(startNanos) < DURATION.toSeconds()) {
+    while (DrillContext.secondsSince(startNanos) < duration.toSeconds()) {
       RealNode node = nodes.get(count % nodes.size());
       String command = "pcctl " + COMMANDS.get(count % COMMANDS.size()).formatted(count);
       CommandResult result = node.runWithin(COMMAND_TIMEOUT, command.split(" ", -1));

@@ -39,12 +39,12 @@ final class BusyHourDrill implements Drill {
     List<RealNode> nodes = context.nodes();
     try {
       nodes.forEach(BusyHourDrill::startLoad);
-      Await.elapse(HOUR);
+      Await.elapse(context.fullOrShort(HOUR, Duration.ofMinutes(2)));
       nodes.forEach(node -> verify(context, node));
     } finally {
       nodes.forEach(BusyHourDrill::stopLoad);
     }
-    context.awaitHealthy(System.nanoTime(), "after a busy hour");
+    context.awaitHealthy(System.nanoTime(), "after the load");
   }
 
   static void startLoad(RealNode node) {

@@ -1,7 +1,5 @@
 package org.personalcontainers.lab.drill;
 
-import static java.util.stream.Collectors.joining;
-
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,6 +109,11 @@ public final class DrillCommand implements Callable<Integer> {
       description = "For the health drill: keep each fault this long after its finding appears.")
   private int holdSeconds;
 
+  @Option(
+      names = "--short",
+      description = "Run the short variant of a long drill: fewer rounds, faults or minutes.")
+  private boolean shortRun;
+
   @Override
   public Integer call() {
     if (names.equals(List.of("ls"))) {
@@ -127,12 +130,18 @@ public final class DrillCommand implements Callable<Integer> {
     return 0;
   }
 
+  /** Returns the names of all drills. */
+  public List<String> drillNames() {
+    return allDrills().map(Drill::name).toList();
+  }
+
   private List<Drill> selectedDrills() {
     return names.equals(List.of("all")) ? DRILLS : names.stream().map(this::drill).toList();
   }
 
   private Stream<Drill> allDrills() {
-    Drill health = new HealthDrill(faults, Duration.ofSeconds(holdSeconds));
+    List<String> selected = faults.isEmpty() && shortRun ? HealthDrill.SHORT_RUN : faults;
+    Drill health = new HealthDrill(selected, Duration.ofSeconds(holdSeconds));
     return Stream.of(DRILLS, LONG_DRILLS, List.of(health)).flatMap(List::stream);
   }
 
@@ -146,7 +155,7 @@ public final class DrillCommand implements Callable<Integer> {
                     "unknown drill \""
                         + name
                         + "\"; available drills: "
-                        + allDrills().map(Drill::name).collect(joining(", "))));
+                        + String.join(", ", drillNames())));
   }
 
   private void runOnTemporaryLab(List<Drill> selected) {
@@ -169,7 +178,7 @@ public final class DrillCommand implements Callable<Integer> {
 
   private void run(List<Drill> selected, RealLab lab) {
     long actualSeed = seed.orElseGet(() -> new SecureRandom().nextInt(1_000_000) + 0L);
-    DrillContext context = new DrillContext(lab, DrillCommand::log, actualSeed);
+    DrillContext context = new DrillContext(lab, DrillCommand::log, actualSeed, shortRun);
     for (Drill drill : selected) {
       if (drill.initialState() == Drill.InitialState.HEALTHY) {
         ClusterHealthCheck.await(lab, BOOTSTRAP_TIMEOUT);

@@ -31,16 +31,23 @@ final class DrillContext {
   private final RealLab lab;
   private final ProgressReporter log;
   private final long seed;
+  private final boolean shortRun;
 
-  DrillContext(RealLab lab, ProgressReporter log, long seed) {
+  DrillContext(RealLab lab, ProgressReporter log, long seed, boolean shortRun) {
     this.lab = lab;
     this.log = log;
     this.seed = seed;
+    this.shortRun = shortRun;
   }
 
   /** Returns the seed that makes random choices repeatable. */
   long seed() {
     return seed;
+  }
+
+  /** Returns a duration or a number of rounds: the second value with --short, else the first. */
+  <T> T fullOrShort(T full, T shortened) {
+    return shortRun ? shortened : full;
   }
 
   RealLab lab() {

@@ -41,6 +41,16 @@ final class HealthDrill implements Drill {
           .flatMap(List::stream)
           .toList();
 
+  /** One fault of each group. */
+  static final List<String> SHORT_RUN =
+      List.of(
+          "dead-node",
+          "udp-4789",
+          "brick-disk-full",
+          "split-brain",
+          "crash-loop",
+          "stopped-manager");
+
   private static final Duration FINDING_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration CLEAR_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);

@@ -67,10 +67,11 @@ final class HealthyLoadDrill implements Drill {
   private static List<String> pollStatus(DrillContext context) {
     List<RealNode> nodes = context.nodes();
     List<String> problems = new ArrayList<>();
+    Duration duration = context.fullOrShort(DURATION, Duration.ofMinutes(3));
     long startNanos = System.nanoTime();
     double slowest = 0;
     int count = 0;
-    while (DrillContext.secondsSince(startNanos) < DURATION.toSeconds()) {
+    while (DrillContext.secondsSince(startNanos) < duration.toSeconds()) {
       RealNode node = nodes.get(count++ % nodes.size());
       HealthProbe probe = HealthProbe.run(node);
       slowest = Math.max(slowest, probe.seconds());

@@ -51,7 +51,7 @@ final class KilledBootstrapDrill implements Drill {
     prepare(context);
     List<String> steps = plannedSteps(context);
     List<BootstrapFaultPicker.Injection> injections =
-        new BootstrapFaultPicker(context.seed()).pick(steps, ROUNDS);
+        new BootstrapFaultPicker(context.seed()).pick(steps, context.fullOrShort(ROUNDS, 3));
     context.log(
         "seed %d picks %d of %d fault points"
             .formatted(context.seed(), injections.size(), steps.size()));

@@ -21,7 +21,8 @@ final class PowerCutDrill implements Drill {
 
   @Override
   public void run(DrillContext context) {
-    for (int cut = 1; cut <= CUTS; cut++) {
+    int cuts = context.fullOrShort(CUTS, 2);
+    for (int cut = 1; cut <= cuts; cut++) {
       CounterWriter fileWriter = CounterWriter.ofFiles(context.node("pi2"));
       CounterWriter specWriter = CounterWriter.ofSpec(context.node("pi1"));
       fileWriter.awaitWrites();
@@ -30,7 +31,7 @@ final class PowerCutDrill implements Drill {
       context.lab().kill(context.names());
       fileWriter.stop();
       specWriter.stop();
-      bootAll(context, "power cut " + cut + " of " + CUTS);
+      bootAll(context, "power cut " + cut + " of " + cuts);
       context.log("  " + fileWriter.assertNoneLost() + "; " + specWriter.assertNoneLost());
       context.check(
           context.events(0).events().contains(lastEvent), "an event was lost: " + lastEvent);

@@ -278,6 +278,7 @@ record PackageDependencies(String root) {
           Map.entry("lab.security", Set.of("lab.cluster", "lab.real")),
           Map.entry("lab.image", Set.of("lab.real")),
           Map.entry("lab.real", Set.of()),
+          Map.entry("lab.shard", Set.of("lab.real")),
           Map.entry("lab.sim", Set.of("lab.sim.world")),
           Map.entry("lab.sim.world", Set.of()),
           Map.entry("lab.commands", Set.of("lab.cluster", "lab.image", "lab.real")));
