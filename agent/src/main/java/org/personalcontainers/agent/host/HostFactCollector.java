@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.core.doctor.HostFacts;
+import org.personalcontainers.core.doctor.UfwRules;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.Subnet;
@@ -28,6 +29,9 @@ public final class HostFactCollector {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final String LIVE_RESTORE = "\"live-restore\": true";
   private static final String NFTABLES = "\"firewall-backend\": \"nftables\"";
+
+  /** The subnet that docker_gwbridge usually gets when the node joins the swarm. */
+  private static final Subnet DEFAULT_BRIDGE_SUBNET = Subnet.parse("172.18.0.0/16");
 
   /** A line of ss. Sockets of the kernel, such as those of VXLAN, have no program. */
   private static final Pattern LISTENER =
@@ -94,16 +98,28 @@ public final class HostFactCollector {
       Optional<MachineStatus.ClockSync> clock,
       Optional<String> glusterVersion,
       Optional<HostFacts.GlusterUsage> glusterUsage) {
+    Fact<List<HostFacts.Route>> routes = routes();
     return new HostFacts(
         swarmConflicts(),
         output("ss", "-Hlntup").map(HostFactCollector::listeners),
-        routes(),
-        read("/etc/ufw/ufw.conf").lines().anyMatch("ENABLED=yes"::equals)
-            && !read("/etc/ufw/user.rules").contains("7674"),
+        routes,
+        isUfwBlocking(routes.ifKnown().orElse(List.of())),
         isIpvsMissing(),
         clock,
         glusterVersion,
         glusterUsage);
+  }
+
+  private boolean isUfwBlocking(List<HostFacts.Route> routes) {
+    Subnet containers =
+        routes.stream()
+            .filter(route -> route.device().equals(UfwRules.BRIDGE))
+            .map(HostFacts.Route::destination)
+            .findFirst()
+            .orElse(DEFAULT_BRIDGE_SUBNET);
+    return new UfwConfig(
+            read("/etc/ufw/ufw.conf"), read("/etc/default/ufw"), read("/etc/ufw/user.rules"))
+        .blocks(containers);
   }
 
   /** The file applies from the next restart, and the daemon can also have arguments. */

@@ -84,14 +84,43 @@ class HostFactCollectorTest {
     assertEquals(conflicts, collect().swarmConflicts().ifKnown().map(Set::size).orElse(0));
   }
 
-  @Test
-  void reportsUfwUntilItHasRuleForChallenges() throws IOException {
+  /** The rules are as ufw 0.36 writes them. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | -i docker_gwbridge -p tcp -m multiport --dports 7670,7671,7674 -j ACCEPT
+          false | -i docker_gwbridge -j ACCEPT
+          false | -p tcp -m multiport --dports 22,7670:7674 -j ACCEPT
+          false | -s 172.16.0.0/12 -j ACCEPT
+          false | -p tcp --dport 7670 -j ufw-user-logging-input; -i docker_gwbridge -j ACCEPT
+          false | -i docker_gwbridge -j ACCEPT; -p tcp --dport 7671 -j DROP
+          true  | -p tcp --dport 7671 -j DROP; -i docker_gwbridge -j ACCEPT
+          true  | -i docker_gwbridge -p tcp --dport 7674 -j ACCEPT
+          true  | -i docker_gwbridge -p tcp -m multiport --dports 7670,7674 -j ACCEPT
+          true  | -i eth0 -p tcp -m multiport --dports 7670:7674 -j ACCEPT
+          true  | -p udp -m multiport --dports 7670:7674 -j ACCEPT
+          true  | -s 192.168.1.0/24 -j ACCEPT; -s 192.168.1.12 -j ACCEPT
+          """)
+  void reportsUfwUnlessContainersReachEveryRequiredPort(boolean blocked, String rules)
+      throws IOException {
     NodeFileSystem files = new NodeFileSystem(root);
     files.write("/etc/ufw/ufw.conf", "# comment\nENABLED=yes\n");
-    assertTrue(collect().ufwUnconfigured());
     files.write(
         "/etc/ufw/user.rules",
-        "-A ufw-user-input -i docker_gwbridge -p tcp --dport 7674 -j ACCEPT\n");
+        "-A ufw-user-input " + rules.replace("; ", "\n-A ufw-user-input ") + "\n");
+    assertEquals(blocked, collect().ufwUnconfigured());
+  }
+
+  @Test
+  void reportsUfwWithoutRulesOnlyIfItIsEnabledAndDeniesByDefault() throws IOException {
+    NodeFileSystem files = new NodeFileSystem(root);
+    files.write("/etc/ufw/ufw.conf", "ENABLED=no\n");
+    assertFalse(collect().ufwUnconfigured());
+    files.write("/etc/ufw/ufw.conf", "ENABLED=yes\n");
+    assertTrue(collect().ufwUnconfigured());
+    files.write("/etc/default/ufw", "DEFAULT_INPUT_POLICY=\"ACCEPT\"\n");
     assertFalse(collect().ufwUnconfigured());
   }
 }

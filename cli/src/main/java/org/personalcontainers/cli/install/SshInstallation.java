@@ -27,6 +27,7 @@ import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.doctor.UfwRules;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.ClusterName;
@@ -418,9 +419,7 @@ final class SshInstallation implements AutoCloseable {
       console.warn(
           target.label
               + ": ufw is enabled and can block cluster traffic\n"
-              + "Allow each other node: sudo ufw allow from ADDRESS\n"
-              + "Allow certificate challenges: sudo ufw allow in on docker_gwbridge to any port"
-              + " 7674 proto tcp");
+              + UfwRules.remedy(List.of()));
     }
   }
 

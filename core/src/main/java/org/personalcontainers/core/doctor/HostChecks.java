@@ -208,10 +208,12 @@ public record HostChecks(
     return facts.ufwUnconfigured()
         ? check("ufw")
             .warning(
-                "ufw is enabled and can block cluster traffic.",
-                "For each other node, run: sudo ufw allow from ADDRESS\n"
-                    + "For certificate challenges, run: sudo ufw allow in on docker_gwbridge to any port 7674 proto tcp")
-        : check("ufw").passed("ufw is disabled or has rules for the cluster.");
+                "ufw blocks containers from their node, so metrics, certificates or the web UI's domain can fail.",
+                UfwRules.remedy(
+                    status.host().ifKnown().stream()
+                        .flatMap(host -> host.hosts().values().stream())
+                        .toList()))
+        : check("ufw").passed("ufw is disabled or lets containers reach their node.");
   }
 
   private DiagnosticResult dockerVersion() {

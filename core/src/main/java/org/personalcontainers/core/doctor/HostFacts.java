@@ -23,7 +23,8 @@ import org.personalcontainers.core.status.MachineStatus;
  * @param swarmConflicts the Docker options that are incompatible with swarm mode
  * @param listeners the listening sockets
  * @param routes the IPv4 routes
- * @param ufwUnconfigured whether ufw is enabled and has no rule for the cluster
+ * @param ufwUnconfigured whether ufw is enabled and blocks a port that containers need on their
+ *     node
  * @param ipvsMissing true only if the module is known to be missing
  * @param clock according to the kernel, whichever time service runs
  */

@@ -3,6 +3,9 @@ package org.personalcontainers.core.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +155,21 @@ class HostChecksTest {
     status.engineVersion(Optional.of(docker));
     gluster = glusterVersion;
     assertProblems(problem);
+  }
+
+  @Test
+  void ufwRemedyHasTheDocumentedRuleAndTheNodeAddresses() throws IOException {
+    tuned = false;
+    member = true;
+    status.host(
+        Fact.known(
+            HostStatus.builder()
+                .hosts(new TreeMap<>(Map.of(PI1, new IpAddress("192.0.2.11"))))
+                .build()));
+    String rule = "sudo ufw allow in on docker_gwbridge to any port 7670,7671,7674 proto tcp\n";
+    String remedy = problems().getLast().remedy().orElseThrow();
+    assertTrue(remedy.contains(rule) && remedy.endsWith("sudo ufw allow from 192.0.2.11"), remedy);
+    assertTrue(Files.readString(Path.of("../docs/guides/install.md")).contains(rule));
   }
 
   @Test
