@@ -72,7 +72,7 @@ ExecStart=/usr/sbin/nft -f /var/lib/personal-containers/agent/firewall.nft
 [Install]
 WantedBy=sysinit.target
 FILE
-printf '[Unit]\nWantsMountsFor=/opt/docker\n' > /etc/systemd/system/docker.service.d/personal-containers-opt-docker.conf
+printf '[Unit]\nWants=opt-docker.mount\nAfter=opt-docker.mount\n' > /etc/systemd/system/docker.service.d/personal-containers-opt-docker.conf
 cat > /etc/systemd/system/opt-docker.mount <<'FILE'
 [Unit]
 After=glusterd.service

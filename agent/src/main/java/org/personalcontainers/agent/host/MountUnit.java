@@ -229,13 +229,10 @@ record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> 
   /**
    * Uses Wants instead of Requires, so that a failed mount does not stop Docker and its socket.
    * Also disables the start limit: with the packaged unit, systemd gives up on Docker after three
-   * exits in a minute.
+   * exits in a minute. WantsMountsFor would need systemd 256, which Ubuntu 24.04 does not have.
    */
   String dockerDropInText() {
-    return HEADER
-        + "[Unit]\nStartLimitIntervalSec=0\nWantsMountsFor="
-        + unitValue(mountPoint)
-        + "\n";
+    return HEADER + "[Unit]\nStartLimitIntervalSec=0\nWants=%1$s\nAfter=%1$s\n".formatted(name());
   }
 
   private static String unitValue(HostPath path) {

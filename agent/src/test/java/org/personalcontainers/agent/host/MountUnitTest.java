@@ -55,10 +55,14 @@ class MountUnitTest {
   }
 
   @Test
-  void dockerDropInWantsMountAndDisablesStartLimit() {
-    List<String> lines = of("/mnt/50%").dockerDropInText().lines().toList();
-    assertTrue(lines.contains("WantsMountsFor=/mnt/50%%"), lines.toString());
-    assertTrue(lines.contains("StartLimitIntervalSec=0"), lines.toString());
+  void dockerDropInWantsMountUnitByNameAndDisablesStartLimit() {
+    assertEquals(
+        List.of(
+            "[Unit]",
+            "StartLimitIntervalSec=0",
+            "Wants=mnt-50\\x25.mount",
+            "After=mnt-50\\x25.mount"),
+        of("/mnt/50%").dockerDropInText().lines().skip(1).toList());
   }
 
   static Stream<MountUnit> units() {
