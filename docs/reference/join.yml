@@ -22,6 +22,6 @@ key: pc-0000-0000-0000-0000-0000-0000-0000
 # managers: host names or IP addresses of the manager nodes. The agent skips its own name and keeps
 # retrying the others, so all nodes can use the same file and boot in any order.
 # The default port is 7671. For a different port, write pi1.example.org:17671.
-# Names that end in .local need the package libnss-mdns on each node. apt installs it with the
-# agent. With Ansible or dpkg, run: sudo apt install libnss-mdns avahi-daemon
+# Names that end in .local need the package libnss-mdns on each node. "pcctl node install" adds it.
+# Otherwise, run: sudo apt install libnss-mdns avahi-daemon
 managers: [pi1.local, 192.168.1.11, pi2.local, pi3.local]

@@ -157,11 +157,11 @@ class JoinFileLoaderTest {
 
   /** A plain Debian cannot resolve .local names. */
   @Test
-  void packageRecommendsDocumentedMdnsResolver() throws IOException {
+  void packageSuggestsDocumentedMdnsResolver() throws IOException {
     String reference = Files.readString(Path.of("../docs/reference/join.yml"));
     assertTrue(reference.contains(" .local need the package libnss-mdns "), reference);
     String control = Files.readString(Path.of("src/deb/control/control"));
-    assertTrue(control.matches("(?s).*\nRecommends: [^\n]*libnss-mdns.*"), control);
+    assertTrue(control.matches("(?s).*\nSuggests: [^\n]*libnss-mdns.*"), control);
   }
 
   @Test

@@ -144,8 +144,6 @@ class AptRepositoryOnNodeTest {
         DebianMirrorProxy.startFor(anna, Path.of("target/debian").toAbsolutePath())) {
       mirror.configureApt(anna);
       addRepository();
-      // Without its recommended packages, so that the dependencies must be complete.
-      anna.shell("echo 'APT::Install-Recommends false;' > /etc/apt/apt.conf.d/minimal");
       anna.outputWithin(
           TIMEOUT, "env", "DEBIAN_FRONTEND=noninteractive", "sh", "-c", documented(2));
     }
@@ -158,6 +156,7 @@ class AptRepositoryOnNodeTest {
             anna.shell("journalctl -u personal-containers-agent")
                 .contains("agent " + version + " started"));
     assertTrue(anna.run("docker", "info").ok());
+    assertEquals("", anna.output("ss", "-Hlntu", "sport = :111"), "rpcbind is listening");
   }
 
   private void assertRejected(String modification, String error) {
