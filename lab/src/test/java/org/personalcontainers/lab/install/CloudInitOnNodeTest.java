@@ -30,8 +30,9 @@ class CloudInitOnNodeTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final String SEED = "/var/lib/cloud/seed/nocloud";
 
-  /** Raspberry Pi Imager writes user-data with this key. Ours is appended to it. */
-  private static final String EXISTING_USER_DATA = "#cloud-config\nruncmd: [touch /root/other]\n";
+  /** Raspberry Pi Imager enables SSH with this key. Our user-data is appended to it. */
+  private static final String EXISTING_USER_DATA =
+      "#cloud-config\nruncmd: [test -e /usr/bin/pcctl || touch /root/before-installation]\n";
 
   private static final String RELEASE =
       """
@@ -81,7 +82,7 @@ class CloudInitOnNodeTest {
       repository.stop(0);
     }
 
-    anna.output("test", "-e", "/root/other");
+    anna.output("test", "-e", "/root/before-installation");
     String key = anna.shell("sed -n 's/^key: //p' /etc/personal-containers/join.yml");
     assertFalse(anna.output("journalctl", "-o", "cat").contains(key));
     assertEquals("", anna.run("grep", "-rlF", key, "/var/log", "/root").out());
