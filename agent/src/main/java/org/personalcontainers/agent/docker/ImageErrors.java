@@ -13,17 +13,28 @@ import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.status.ServiceStatus;
 
 /**
- * Explains task errors that the image causes. Swarm reports most failed pulls as "No such image",
- * and a program for another architecture only by its exit code.
+ * Explains task errors that the image causes. Before Docker 29.7, swarm reports most failed pulls
+ * as "No such image". It reports a program for another architecture only by its exit code.
  *
  * @param nodes the response to {@code GET /nodes}
  * @param registryResults returns the registry's last response for an image
  */
 record ImageErrors(JsonNode nodes, Function<String, Optional<RegistryResponse>> registryResults) {
-  /** Docker 29 passes on the registry's error if the registry requires a login. */
+  /**
+   * Docker 29 passes on the error of the pull if the registry requires a login, and from 29.7 in
+   * all cases. Its text depends on the image store.
+   */
   private static final Pattern PULL_FAILED =
       Pattern.compile(
-          "No such image|was found but (does not|its platform)|^error from registry:|^unauthorized:");
+          String.join(
+              "|",
+              "No such image",
+              "was found but (does not|its platform)",
+              "^(error from registry|unauthorized|toomanyrequests):",
+              "^(pull access denied|no matching manifest) for ",
+              "^(unknown: )?failed to (resolve reference|copy:|extract layer|register layer)",
+              "^(manifest for|repository) \\S+ not found",
+              "^(Get|Head) \"https?://[^/]+/v2/"));
 
   /** The platforms that each kernel architecture can run, the native one first. */
   private static final Map<String, List<String>> PLATFORMS =

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.image.ImageReference;
@@ -168,6 +169,23 @@ class RegistryCredentialsTest extends StackDaemonFixture {
       String error = errorAfterInspection(NO_IMAGE.replace("No such image", prefix));
       assertTrue(error.contains("pcctl registry login docker.io"), error);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pull access denied for blog, repository does not exist or may require 'docker login'",
+        "failed to resolve reference \\\"docker.io/library/blog:1\\\": docker.io/library/blog:1: not found",
+        "no matching manifest for linux/arm64/v8 in the manifest list entries",
+        "manifest for blog:1 not found: manifest unknown: manifest unknown",
+        "repository blog not found: name unknown",
+        "Get \\\"https://registry-1.docker.io/v2/\\\": context deadline exceeded"
+      })
+  void explainsPullErrorsThatSwarmPassesOn(String pullError) {
+    daemon.stub(INSPECT, 401, "{\"message\":\"unauthorized: authentication required\"}");
+    String error = errorAfterInspection(NO_IMAGE.replace("No such image: blog:1", pullError));
+    assertTrue(error.startsWith("cannot pull image blog:1 (on pi2): "), error);
+    assertTrue(error.contains("pcctl registry login docker.io"), error);
   }
 
   @Test
