@@ -42,6 +42,9 @@ public record HostChecks(
           "28.2.2", "can lose overlay traffic between nodes",
           "29.1.0", "breaks DNS in existing containers");
 
+  /** The releases with moby issue 53141, which 29.8.0 fixes. */
+  private static final Pattern LOSES_SERVICE_NAMES = Pattern.compile("29\\.[0-7](\\..*)?");
+
   /** From the issue tracker: glusterfs 4192. */
   private static final Map<String, String> GLUSTER_PROBLEMS =
       Map.of("11.0", "can crash when glusterd starts");
@@ -229,8 +232,16 @@ public record HostChecks(
           "Docker " + number + " is too old. Version " + OLDEST_DOCKER + " or newer is required.",
           upgrade);
     }
-    return DOCKER_PROBLEMS.containsKey(number)
-        ? check.warning("Docker " + number + " " + DOCKER_PROBLEMS.get(number) + ".", upgrade)
+    if (DOCKER_PROBLEMS.containsKey(number)) {
+      return check.warning("Docker " + number + " " + DOCKER_PROBLEMS.get(number) + ".", upgrade);
+    }
+    return LOSES_SERVICE_NAMES.matcher(number).matches()
+        ? check.warning(
+            "Docker "
+                + number
+                + " can stop resolving service names after another node was briefly unreachable.",
+            "If the cluster has several nodes, upgrade the package docker.io or docker-ce to 29.8 or newer.\n"
+                + "To restore the names of a stack, run: pcctl stack restart STACK")
         : check.passed("Docker " + number + " is supported.");
   }
 

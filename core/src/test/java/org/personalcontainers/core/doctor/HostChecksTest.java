@@ -149,6 +149,10 @@ class HostChecksTest {
   @CsvSource({
     "20.10.24+dfsg1, 11.1, FAILED docker-version",
     "28.2.2, 11.1, WARNING docker-version",
+    "29.0.0, 11.1, WARNING docker-version",
+    "29.7.2, 11.1, WARNING docker-version",
+    "29.8.0, 11.0, WARNING gluster-version",
+    "29.10.1, 11.0, WARNING gluster-version",
     "28.5.2, 11.0, WARNING gluster-version"
   })
   void reportsVersionWithKnownProblem(String docker, String glusterVersion, String problem) {
