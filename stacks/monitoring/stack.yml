@@ -8,6 +8,7 @@ x-settings:
   RETENTION: {default: 15d}
   RETENTION_SIZE: {default: 1GB}
   PROMETHEUS_MEMORY: {default: 384M}
+  GRAFANA_MEMORY: {default: 768M}
   ALERT_WEBHOOK_URL: {type: secret, default: ""}
   HEARTBEAT_URL: {type: secret, default: ""}
   ALERT_EMAIL: {default: ""}
@@ -165,7 +166,7 @@ services:
       # The first start creates the database, which takes minutes on an SD card.
       start_period: 10m
     deploy:
-      resources: {limits: {memory: 384M}}
+      resources: {limits: {memory: "${GRAFANA_MEMORY}"}}
       labels:
         - traefik.enable=true
         - traefik.http.routers.${PCCTL_STACK:-monitoring}-grafana.rule=Host(`grafana.${DOMAIN}`)
