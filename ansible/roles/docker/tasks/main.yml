@@ -53,3 +53,16 @@
     name: docker
     state: started
     enabled: true
+
+- name: Look for the kernel command line of a Raspberry Pi
+  ansible.builtin.stat:
+    path: /boot/firmware/cmdline.txt
+  register: docker_cmdline
+
+# Raspberry Pi OS disables the memory cgroup, so memory limits have no effect.
+- name: Enable the memory cgroup from the next boot
+  ansible.builtin.replace:
+    path: /boot/firmware/cmdline.txt
+    regexp: '\A(?!.*\bcgroup_enable=memory\b)(.*\S)'
+    replace: '\1 cgroup_enable=memory'
+  when: docker_cmdline.stat.exists

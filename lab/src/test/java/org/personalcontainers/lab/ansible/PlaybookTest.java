@@ -32,6 +32,7 @@ class PlaybookTest {
       apt-get -q -y install libarchive-tools && rm /usr/bin/deb-systemd-*
       """;
 
+  private static final String CMDLINE = "/boot/firmware/cmdline.txt";
   private static final String HOSTS_BEFORE = "/root/hosts";
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -51,6 +52,7 @@ class PlaybookTest {
       node.output("cp", "/etc/hosts", HOSTS_BEFORE);
       BareMachine.removePrerequisites(node);
     }
+    lab.node("anna").shell("mkdir -p /boot/firmware && echo 'quiet rootwait' > " + CMDLINE);
 
     try (DebianMirrorProxy mirror =
         DebianMirrorProxy.startFor(
@@ -66,6 +68,7 @@ class PlaybookTest {
     // The second run needs no mirror.
     String second = ansible.play(inventory(lab));
     assertEquals(2, second.split("changed=0", -1).length - 1, second);
+    assertEquals("quiet rootwait cgroup_enable=memory", lab.node("anna").output("cat", CMDLINE));
     assertReplacesManualInstall(lab.node("anna"));
   }
 
