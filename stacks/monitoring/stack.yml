@@ -212,6 +212,8 @@ configs:
             - {action: drop, source_labels: [__name__], regex: "(grpc|etcd|go)_.*|.*_bucket"}
         - job_name: services
           file_sd_configs: [{files: [/etc/prometheus/cluster/services.json], refresh_interval: 1m}]
+          # Without this, Prometheus 3 rejects metrics that have no known Content-Type.
+          fallback_scrape_protocol: PrometheusText0.0.4
           metric_relabel_configs:
             - {source_labels: [container_label_com_docker_swarm_service_name], regex: (.+), target_label: service}
             - {action: labeldrop, regex: container_label_com_docker_swarm_service_name}

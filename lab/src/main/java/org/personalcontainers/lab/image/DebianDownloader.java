@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.DebianMirror;
 import org.personalcontainers.lab.real.HostCommand;
@@ -15,12 +16,25 @@ import org.personalcontainers.lab.real.LabLock;
  * Downloads Debian packages with the host's apt and mirror. It uses separate package lists, because
  * the host may run another release, and installs nothing on the host.
  */
-record DebianDownloader(Path home, CpuArchitecture architecture) {
+record DebianDownloader(Path home, CpuArchitecture architecture, List<String> suites) {
   private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
   private static final Path KEYRING = Path.of("/usr/share/keyrings/debian-archive-keyring.gpg");
 
   /** For packages that Debian has since removed, such as Netdata. */
   private static final String PREVIOUS_SUITE = "bookworm";
+
+  static final String NEXT_SUITE = "forky";
+
+  static DebianDownloader stable(Path home, CpuArchitecture architecture) {
+    return new DebianDownloader(
+        home.resolve("debian"), architecture, List.of(DebianMirror.SUITE, PREVIOUS_SUITE));
+  }
+
+  /** Has its own package lists, so that other images do not get the newer libraries. */
+  static DebianDownloader next(Path home, CpuArchitecture architecture) {
+    return new DebianDownloader(
+        home.resolve("debian-" + NEXT_SUITE), architecture, List.of(NEXT_SUITE));
+  }
 
   /**
    * Downloads and unpacks the packages and their dependencies without running maintainer scripts.
@@ -52,7 +66,7 @@ record DebianDownloader(Path home, CpuArchitecture architecture) {
             "apt-get cannot download "
                 + String.join(", ", packages)
                 + " from Debian "
-                + DebianMirror.SUITE
+                + suites.getFirst()
                 + ": "
                 + second.errorSummary()
                 + "; if the mirror has a newer version, update the recipe");
@@ -73,12 +87,12 @@ record DebianDownloader(Path home, CpuArchitecture architecture) {
     String source = "deb [signed-by=%s] %s ".formatted(KEYRING, DebianMirror.ofHost());
     HostFiles.write(
         home.resolve("sources.list"),
-        source + DebianMirror.SUITE + " main\n" + source + PREVIOUS_SUITE + " main");
+        suites.stream().map(suite -> source + suite + " main").collect(Collectors.joining("\n")));
     CommandResult result = apt(List.of("update"));
     if (!result.ok()) {
       throw new LabException(
           "apt-get cannot update the package lists of Debian "
-              + DebianMirror.SUITE
+              + suites.getFirst()
               + ": "
               + result.errorSummary());
     }

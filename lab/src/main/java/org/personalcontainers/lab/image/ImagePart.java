@@ -103,6 +103,14 @@ sealed interface ImagePart {
     }
   }
 
+  /** A package from the next Debian release, with that release's libraries. */
+  record NextDebianPackage(DebianPackage contents) implements ImagePart {
+    @Override
+    public String describe() {
+      return contents.describe() + " from " + DebianDownloader.NEXT_SUITE;
+    }
+  }
+
   /**
    * Packages from npm, installed in /usr/local without their install scripts.
    *

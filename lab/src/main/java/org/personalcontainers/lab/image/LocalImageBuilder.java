@@ -32,7 +32,7 @@ record LocalImageBuilder(Path home, CpuArchitecture architecture) implements Ima
   private DebianFiles fromDebian(List<String> packages, Path scratch) {
     return packages.isEmpty()
         ? new DebianFiles(RootFileSystem.create(scratch.resolve("debian")))
-        : new DebianDownloader(home.resolve("debian"), architecture).unpack(packages, scratch);
+        : DebianDownloader.stable(home, architecture).unpack(packages, scratch);
   }
 
   private void install(ImagePart part, DebianFiles debian, Path scratch, RootFileSystem tree) {
@@ -44,6 +44,10 @@ record LocalImageBuilder(Path home, CpuArchitecture architecture) implements Ima
       case ImagePart.WritableDirectory _ -> {} // Created after the permissions are normalized.
       case ImagePart.Wheel wheel -> new WheelExtractor(architecture).install(wheel, scratch, tree);
       case ImagePart.DebianPackage programs -> debian.install(programs, tree);
+      case ImagePart.NextDebianPackage(ImagePart.DebianPackage programs) ->
+          DebianDownloader.next(home, architecture)
+              .unpack(programs.packages(), scratch.resolve(programs.name()))
+              .install(programs, tree);
       case ImagePart.CaCertificates _ -> debian.installCaCertificates(tree);
       case ImagePart.Busybox _ -> debian.installBusybox(tree);
       case ImagePart.NpmPackages packages -> install(packages, tree);

@@ -12,16 +12,16 @@ final class MonitoringImages {
 
   private static ImageRecipe prometheus() {
     return new ImageRecipe(
-        ImageName.of("prom/prometheus:v2.53.3"),
+        ImageName.of("prom/prometheus:v3"),
         withBusybox(
             new ImagePart.WritableDirectory("/prometheus"),
-            new ImagePart.DebianPackage(
-                "prometheus",
-                "2.53.3",
-                List.of(
-                    new FileCopy("/usr/bin/prometheus", "/bin/prometheus"),
-                    new FileCopy("/usr/bin/promtool", "/bin/promtool"),
-                    new FileCopy("/usr/share/prometheus/web", "/usr/share/prometheus/web")))),
+            new ImagePart.NextDebianPackage(
+                new ImagePart.DebianPackage(
+                    "prometheus",
+                    "3",
+                    List.of(
+                        new FileCopy("/usr/bin/prometheus", "/bin/prometheus"),
+                        new FileCopy("/usr/bin/promtool", "/bin/promtool"))))),
         ContainerDefaults.withEntrypoint("/bin/prometheus")
             .ports("9090/tcp")
             .volumes("/prometheus")

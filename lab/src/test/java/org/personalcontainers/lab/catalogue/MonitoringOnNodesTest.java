@@ -102,7 +102,7 @@ class MonitoringOnNodesTest {
         "REMOTE_WRITE_URL=http://tasks.scraped_httpbin:8080/basic-auth/123456/remoteToken",
         "REMOTE_WRITE_USER=123456",
         "REMOTE_WRITE_PASSWORD=remoteToken",
-        "PROMETHEUS_VERSION=v2.53.3",
+        "PROMETHEUS_VERSION=v3",
         "ALERTMANAGER_VERSION=v0.28.1",
         "NODE_EXPORTER_VERSION=v1.9.0",
         "CADVISOR_VERSION=v0.53.0");
