@@ -71,6 +71,22 @@ class StackCatalogueTest {
     assertTrue(traefik.contains("websecure.transport.respondingTimeouts.readTimeout=1h"), traefik);
   }
 
+  /** Grafana's documented minimum is 512 MB. */
+  @Test
+  void grafanaMemoryLimitIsSettingWithDefaultAboveMinimum() {
+    assertEquals("768M", grafanaMemoryLimit(Map.of("DOMAIN", "example.org")));
+    assertEquals("1G", grafanaMemoryLimit(Map.of("DOMAIN", "example.org", "GRAFANA_MEMORY", "1G")));
+  }
+
+  private static String grafanaMemoryLimit(Map<String, String> values) {
+    byte[] text = StackCatalogue.find("monitoring").orElseThrow();
+    ComposeParseResult result = ComposeYaml.parse("a", text, VariableValues.plain(values));
+    return assertInstanceOf(ComposeParseResult.Parsed.class, result, result::toString)
+        .file()
+        .deploySetting(new ServiceName("grafana"), "resources", "limits", "memory")
+        .orElseThrow();
+  }
+
   @Test
   void postgresCreatesItsNetworkUnlessOneIsGiven() {
     byte[] text = StackCatalogue.find("postgres").orElseThrow();
