@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.LongPoller;
 import org.personalcontainers.cli.change.ProgressDisplay;
@@ -31,8 +32,14 @@ import org.personalcontainers.core.spec.StackName;
  * watch is read-only.
  */
 public final class StackProgressWatcher {
-  /** Images can be large and networks slow. */
+  /** The time limit for a stack that is not starting. */
   static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  /**
+   * The time for pulls, which a starting stack gets in addition to its start periods. Images can be
+   * large, and networks and SD cards slow.
+   */
+  private static final Duration PULL_TIMEOUT = Duration.ofMinutes(15);
 
   /** How long swarm gets to restart the tasks of a stack that passed its health check earlier. */
   private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(15);
@@ -51,12 +58,23 @@ public final class StackProgressWatcher {
   private final ProgressDisplay progress;
   private final LongPoller<StackList> poller;
   private final StackName name;
+  private final LongSupplier nanoTime;
 
   /** The warnings of an earlier deployment may be out of date, so they are not repeated. */
   private boolean sawPending;
 
   public StackProgressWatcher(
       ApiClient client, CliConsole console, OutputFormat format, StackName name) {
+    this(client, console, format, name, System::nanoTime);
+  }
+
+  public StackProgressWatcher(
+      ApiClient client,
+      CliConsole console,
+      OutputFormat format,
+      StackName name,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.client = client;
     this.console = console;
     this.progress = new ProgressDisplay(console, format);
@@ -83,7 +101,7 @@ public final class StackProgressWatcher {
   public ExitCode awaitStopped(Duration timeout) {
     try (InterruptNotice _ = new InterruptNotice(progress, resumeHint(name))) {
       String hash = "";
-      long deadline = System.nanoTime() + timeout.toNanos();
+      long deadline = nanoTime.getAsLong() + timeout.toNanos();
       do {
         StackList stacks = poller.next(hash, Duration.ofSeconds(5));
         hash = stacks.hash();
@@ -92,7 +110,7 @@ public final class StackProgressWatcher {
           return ExitCode.SUCCESS;
         }
         remaining.ifPresent(stack -> progress.show(StackTables.progressLines(stack, true)));
-      } while (System.nanoTime() < deadline);
+      } while (nanoTime.getAsLong() < deadline);
       console.error("the stack has not stopped yet\n" + resumeHint(name));
       return ExitCode.PARTLY_DONE;
     }
@@ -129,7 +147,7 @@ public final class StackProgressWatcher {
   private ExitCode follow(ContentHash content) {
     String hash = "";
     State state = State.STARTING;
-    long stateSinceNanos = System.nanoTime();
+    long stateSinceNanos = nanoTime.getAsLong();
     while (true) {
       StackList reported = poller.next(hash, POLL_TIMEOUT);
       boolean updated = !reported.hash().equals(hash);
@@ -151,10 +169,10 @@ public final class StackProgressWatcher {
       }
       if (stack.state() != state) {
         state = stack.state();
-        stateSinceNanos = System.nanoTime();
+        stateSinceNanos = nanoTime.getAsLong();
       }
       Optional<ExitCode> result =
-          result(stack, Duration.ofNanos(System.nanoTime() - stateSinceNanos));
+          result(stack, Duration.ofNanos(nanoTime.getAsLong() - stateSinceNanos));
       if (result.isPresent()) {
         return result.get();
       }
@@ -164,7 +182,8 @@ public final class StackProgressWatcher {
   /** Reports the failure first, because the rollback can remove the failed tasks and their logs. */
   private ExitCode followRollback(StackList.Stack stack, HealthGate.Rollback rollback) {
     reportProblems(ROLLED_BACK, rollback.problems());
-    StackProgressWatcher restored = new StackProgressWatcher(client, console, format, name);
+    StackProgressWatcher restored =
+        new StackProgressWatcher(client, console, format, name, nanoTime);
     if (stack
         .source()
         .map(source -> restored.follow(source.content()))
@@ -267,7 +286,11 @@ public final class StackProgressWatcher {
   }
 
   private Optional<ExitCode> checkTimeout(Duration elapsed, StackList.Stack stack) {
-    if (elapsed.compareTo(TIMEOUT) < 0) {
+    Duration timeout =
+        stack.state() == State.STARTING
+            ? PULL_TIMEOUT.plusSeconds(stack.startPeriodSeconds().orElse(0L))
+            : TIMEOUT;
+    if (elapsed.compareTo(timeout) < 0) {
       return Optional.empty();
     }
     reportServices("the stack is not running yet:", stack);

@@ -55,6 +55,8 @@ public record StackList(String hash, List<Stack> stacks, List<ImageUpdate> updat
    * @param note why it is not running; empty if it is running or the reason is unknown
    * @param urls the HTTPS URLs of the revision that runs
    * @param health the health check of the current deployment, if the stack is meant to run
+   * @param startPeriodSeconds the longest time that the start periods of health checks give one of
+   *     its services, whose replicas may start in turn; empty if it has no start period
    */
   public record Stack(
       StackName name,
@@ -63,7 +65,8 @@ public record StackList(String hash, List<Stack> stacks, List<ImageUpdate> updat
       Optional<Source> source,
       List<Service> services,
       List<String> urls,
-      Optional<HealthGate> health) {
+      Optional<HealthGate> health,
+      Optional<Long> startPeriodSeconds) {
     public Stack {
       services = List.copyOf(services);
       urls = List.copyOf(urls);
@@ -72,7 +75,7 @@ public record StackList(String hash, List<Stack> stacks, List<ImageUpdate> updat
     /** For a stack without URLs and without a health check. */
     public Stack(
         StackName name, State state, String note, Optional<Source> source, List<Service> services) {
-      this(name, state, note, source, services, List.of(), Optional.empty());
+      this(name, state, note, source, services, List.of(), Optional.empty(), Optional.empty());
     }
   }
 

@@ -134,6 +134,13 @@ class MonitoringOnNodesTest {
   }
 
   @Test
+  @Order(1)
+  void stackListReportsLongestStartPeriod() throws IOException {
+    JsonNode stacks = JSON.readTree(cluster.pcctl("stack", "ls", "--output", "json"));
+    assertEquals(List.of("120"), stacks.findValuesAsText("startPeriodSeconds"));
+  }
+
+  @Test
   @Order(2)
   void everyDashboardQueryReturnsData() throws IOException {
     List<JsonNode> dashboards = new ArrayList<>();

@@ -129,7 +129,8 @@ record StackEndpoints(
             stack.source(),
             stack.services(),
             stack.urls(),
-            stack.health())
+            stack.health(),
+            stack.startPeriodSeconds())
         : stack;
   }
 

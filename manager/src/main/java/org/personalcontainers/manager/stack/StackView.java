@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.stack;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -215,7 +216,8 @@ public record StackView(
         stack.source(),
         services,
         StackUrls.of(file.file(), input.spec().ingress().internalPort()),
-        stack.health());
+        stack.health(),
+        file.longestStartPeriod().map(Duration::toSeconds));
   }
 
   /**
@@ -276,7 +278,8 @@ public record StackView(
         stack.source(),
         stack.services(),
         stack.urls(),
-        Optional.of(gate));
+        Optional.of(gate),
+        stack.startPeriodSeconds());
   }
 
   private static String note(State state, HealthGate gate) {

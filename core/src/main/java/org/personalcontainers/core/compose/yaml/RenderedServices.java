@@ -1,10 +1,13 @@
 package org.personalcontainers.core.compose.yaml;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
@@ -23,6 +26,9 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 public record RenderedServices(ComposeFile file) {
   /** A container label, because swarm replaces the tasks of a service when one changes. */
   public static final String RESTART_LABEL = "org.personalcontainers.restart";
+
+  /** One part of a duration such as 1m30s. Parts in units below a second do not match. */
+  private static final Pattern DURATION_PART = Pattern.compile("([0-9.]+)(h|m(?!s)|s)");
 
   /** Returns empty if this version cannot parse the file. */
   public static Optional<RenderedServices> parse(String compose) {
@@ -72,6 +78,38 @@ public record RenderedServices(ComposeFile file) {
             .filter(count -> count.matches("[0-9]{1,9}"))
             .map(Integer::valueOf)
         : Optional.empty();
+  }
+
+  /**
+   * Returns the longest start period of a health check. It counts once for each replica, because an
+   * update starts them in turn.
+   */
+  public Optional<Duration> longestStartPeriod() {
+    return file.services().keySet().stream()
+        .flatMap(
+            service ->
+                new ComposeNode(KeyPath.ROOT, file.document())
+                        .descendant("services", service.value(), "healthcheck", "start_period")
+                        .flatMap(ComposeNode::text)
+                        .map(text -> seconds(text) * replicas(service).orElse(1))
+                        .stream())
+        .max(Comparator.naturalOrder())
+        .map(seconds -> Duration.ofSeconds(Math.min(Math.round(seconds), Integer.MAX_VALUE)));
+  }
+
+  private static double seconds(String duration) {
+    return DURATION_PART
+        .matcher(duration)
+        .results()
+        .mapToDouble(
+            part ->
+                Double.parseDouble(part.group(1))
+                    * switch (part.group(2)) {
+                      case "h" -> 3600;
+                      case "m" -> 60;
+                      default -> 1;
+                    })
+        .sum();
   }
 
   public boolean hasNamedVolume(ServiceName service) {
