@@ -102,7 +102,7 @@ class MonitoringOnNodesTest {
         "REMOTE_WRITE_URL=http://tasks.scraped_httpbin:8080/basic-auth/123456/remoteToken",
         "REMOTE_WRITE_USER=123456",
         "REMOTE_WRITE_PASSWORD=remoteToken",
-        "PROMETHEUS_VERSION=v2.53.3",
+        "PROMETHEUS_VERSION=v3",
         "ALERTMANAGER_VERSION=v0.28.1",
         "NODE_EXPORTER_VERSION=v1.9.0",
         "CADVISOR_VERSION=v0.53.0");
@@ -131,6 +131,13 @@ class MonitoringOnNodesTest {
                   "", "monitoring_prometheus", "monitoring_alertmanager", "scraped_podinfo"));
           return missing;
         });
+  }
+
+  @Test
+  @Order(1)
+  void stackListReportsLongestStartPeriod() throws IOException {
+    JsonNode stacks = JSON.readTree(cluster.pcctl("stack", "ls", "--output", "json"));
+    assertEquals(List.of("120"), stacks.findValuesAsText("startPeriodSeconds"));
   }
 
   @Test
