@@ -107,7 +107,8 @@ lab:
   - PowerCutTest
   - ReferenceScriptBootstrapTest
 
-vm: []
+vm:
+  - RealKernelTest
 
 drills-restarts:
   - drill kill-processes --lab shared
@@ -156,5 +157,6 @@ simulator:
 
 # Not a shard. These run only when they are named.
 by-name:
+  - Arm64Test
   # In the core module, so run it with Maven.
   - PlanValidatorSpeedTest

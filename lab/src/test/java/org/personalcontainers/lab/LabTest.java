@@ -10,6 +10,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -58,6 +59,18 @@ class LabTest {
   void rejectsFewerThanFiveRounds(String bench) {
     assertEquals(2, run("bench", bench, "--rounds", "4"));
     assertTrue(errors.toString().contains("must be at least 5"), errors.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "up --memory 1G, add --vm",
+    "up --vm --memory 1GB, invalid memory size",
+    "up --vm pi4, --vm pi4 is not one of the nodes",
+    "up --arch riscv, use amd64 or arm64"
+  })
+  void rejectsInvalidVmOptions(String command, String error) {
+    assertEquals(2, run(command.split(" ")));
+    assertTrue(errors.toString().contains(error), errors.toString());
   }
 
   @Test

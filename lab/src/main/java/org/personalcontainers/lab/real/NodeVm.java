@@ -92,7 +92,7 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
         " ",
         "root=/dev/nvme0n1 rootwait rw init=/usr/local/sbin/lab-vm-init",
         "console=" + (settings.architecture() == CpuArchitecture.AMD64 ? "ttyS0" : "ttyAMA0"),
-        "net.ifnames=0 mitigations=off",
+        "net.ifnames=0 mitigations=off loglevel=4 systemd.default_device_timeout_sec=600",
         "LAB_NAME=" + slot.name(),
         "LAB_ADDRESS=" + subnet.address(slot.host()),
         "LAB_KEY=" + HostFiles.read(file("key.pub")).orElseThrow().split(" ")[1]);
@@ -116,7 +116,7 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
   public List<String> commandLine(long pid, List<String> arguments, boolean terminal) {
     String ssh =
         """
-        ssh -F none %s -p %d -i %s -o BatchMode=yes -o LogLevel=QUIET -o ConnectTimeout=30
+        ssh -F none %s -p %d -i %s -o BatchMode=yes -o LogLevel=ERROR -o ConnectTimeout=30
         -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o ServerAliveInterval=30
         -o ControlMaster=auto -o ControlPersist=10m -o ControlPath=%s root@%s
         """

@@ -48,6 +48,19 @@ class NetworkFaultsTest {
   }
 
   @Test
+  void rebootedNodeReturnsAndStaysIsolated() {
+    lab.disconnect(pi1.name());
+    pi1.shell("touch /run/before-reboot");
+
+    assertEquals(SystemState.RUNNING, pi1.reboot());
+
+    assertFalse(pi1.run("test", "-e", "/run/before-reboot").ok());
+    assertFalse(reaches(pi1, pi2));
+    lab.reconnect(pi1.name());
+    awaitReachable(pi1, pi2);
+  }
+
+  @Test
   void isolatedNodeKeepsAddressAndCarrier() {
     lab.disconnect(pi1.name());
 
