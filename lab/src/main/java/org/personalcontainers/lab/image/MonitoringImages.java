@@ -21,7 +21,8 @@ final class MonitoringImages {
                     "3",
                     List.of(
                         new FileCopy("/usr/bin/prometheus", "/bin/prometheus"),
-                        new FileCopy("/usr/bin/promtool", "/bin/promtool"))))),
+                        new FileCopy("/usr/bin/promtool", "/bin/promtool"),
+                        new FileCopy("/usr/share/prometheus/web", "/usr/share/prometheus/web"))))),
         ContainerDefaults.withEntrypoint("/bin/prometheus")
             .ports("9090/tcp")
             .volumes("/prometheus")
