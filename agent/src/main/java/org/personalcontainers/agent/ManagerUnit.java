@@ -27,8 +27,8 @@ final class ManagerUnit implements RequestHandler {
   private static final String PACKAGE = "personal-containers-manager";
   private static final String UNIT = PACKAGE + ".service";
 
-  /** The manager notifies systemd when its sockets are open. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  /** The manager notifies systemd when its sockets are open. A slow machine needs minutes. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private static final JsonCodec<ApiError> ERROR_CODEC = JsonCodec.of(ApiError.class);
 

@@ -46,6 +46,11 @@ public record CliResult(ExitCode code, String out, String err) {
       return outputKind == CliEnvironment.OutputKind.TERMINAL;
     }
 
+    @Override
+    public int timeoutFactor() {
+      return variable("TEST_TIMEOUT_FACTOR").map(Integer::parseInt).orElse(1);
+    }
+
     /** Returns the value of the test variable. */
     @Override
     public Optional<String> readHidden(String prompt) {

@@ -18,6 +18,7 @@ final class ElectionRetryTest {
   @TempDir Path directory;
   private final AtomicInteger attempts = new AtomicInteger();
   private int failures = 2;
+  private String timeoutFactor = "1";
 
   /** Runs a command whose first requests to the path fail. Dry runs succeed. */
   private CliResult run(ErrorCode code, String path, String command) throws IOException {
@@ -31,7 +32,7 @@ final class ElectionRetryTest {
                 : api.handle(request);
     try (CliFixture fixture = CliFixture.of(electing, "manager.sock", directory)) {
       fixture.variables().remove("PCCTL_NO_RETRY");
-      return fixture.run(command.split(" ", -1));
+      return fixture.with("TEST_TIMEOUT_FACTOR", timeoutFactor).run(command.split(" ", -1));
     }
   }
 
@@ -46,6 +47,14 @@ final class ElectionRetryTest {
     CliResult result = run(ErrorCode.NO_LEADER, "/v1/nodes", "node ls");
     assertTrue(result.out().contains("pi1"), result::toString);
     assertEquals("warning: the leader is unavailable; retrying for up to 30s\n", result.err());
+  }
+
+  @Test
+  void clusterStatusWaitsLongerOnSlowMachine() throws IOException {
+    failures = 5;
+    timeoutFactor = "3";
+    CliResult result = run(ErrorCode.NO_LEADER, "/v1/status", "cluster status");
+    assertEquals("warning: the leader is unavailable; retrying for up to 25s\n", result.err());
   }
 
   @Test

@@ -129,7 +129,7 @@ final class TerminalTest {
     try (CliFixture _ = CliFixture.of(_ -> agent(Optional.empty()), "agent.sock", directory);
         CliFixture fixture = CliFixture.of(manager, "manager.sock", directory)) {
       TerminalSession session = TerminalSession.start(fixture, "cluster bootstrap --yes");
-      session.await("Retrying for up to one minute...");
+      session.await("Retrying for up to ");
       session.type("\u0003");
       session.awaitExit();
       assertTrue(

@@ -113,7 +113,7 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
             console.isTerminal() ? StatusTables.lines(status) : StatusTables.logLines(status));
       }
       Duration unchangedFor = Duration.ofNanos(System.nanoTime() - changedAt);
-      boolean withinTimeout = unchangedFor.compareTo(BLOCKED_TIMEOUT) < 0;
+      boolean withinTimeout = unchangedFor.compareTo(blockedTimeout()) < 0;
       boolean timedOut = System.nanoTime() - startedAt >= timeout.toNanos();
       if (current
           && (timedOut
@@ -141,12 +141,16 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
         : updated || console.isTerminal();
   }
 
-  private static boolean isFinished(ClusterStatus status, Duration unchangedFor) {
+  private Duration blockedTimeout() {
+    return BLOCKED_TIMEOUT.multipliedBy(console.environment().timeoutFactor());
+  }
+
+  private boolean isFinished(ClusterStatus status, Duration unchangedFor) {
     return switch (status.state()) {
       case CONVERGED -> true;
       case APPROVAL_REQUIRED -> unchangedFor.compareTo(APPROVAL_SETTLE_TIME) >= 0;
       case MANUAL_ACTION_REQUIRED -> unchangedFor.compareTo(MANUAL_ACTION_SETTLE_TIME) >= 0;
-      case BLOCKED -> unchangedFor.compareTo(BLOCKED_TIMEOUT) >= 0;
+      case BLOCKED -> unchangedFor.compareTo(blockedTimeout()) >= 0;
       case RECONCILING -> false;
     };
   }

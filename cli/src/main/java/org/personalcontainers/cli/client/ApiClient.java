@@ -58,11 +58,14 @@ public final class ApiClient implements AutoCloseable {
   private final ApiTransport transport;
   private final Consumer<String> warnings;
   private final Duration retryTimeout;
+  private final int timeoutFactor;
 
-  private ApiClient(ApiTransport transport, Consumer<String> warnings, Duration retryTimeout) {
+  private ApiClient(
+      ApiTransport transport, Consumer<String> warnings, Duration retryTimeout, int timeoutFactor) {
     this.transport = transport;
     this.warnings = warnings;
     this.retryTimeout = retryTimeout;
+    this.timeoutFactor = timeoutFactor;
   }
 
   /** Creates a client that retries through an election, unless PCCTL_NO_RETRY is set. */
@@ -72,17 +75,18 @@ public final class ApiClient implements AutoCloseable {
         console::warnOnce,
         console.environment().variable("PCCTL_NO_RETRY").isPresent()
             ? Duration.ZERO
-            : RETRY_TIMEOUT);
+            : RETRY_TIMEOUT.multipliedBy(console.environment().timeoutFactor()),
+        console.environment().timeoutFactor());
   }
 
   /** Creates a client that sends each request once. */
   ApiClient(String name, BoundedHttpClient httpClient) {
-    this(new ApiTransport.Direct(name, httpClient), _ -> {}, Duration.ZERO);
+    this(new ApiTransport.Direct(name, httpClient), _ -> {}, Duration.ZERO, 1);
   }
 
   /** Returns a client on the same connection that does not wait for a leader. */
   public ApiClient withoutRetries() {
-    return new ApiClient(transport, warnings, Duration.ZERO);
+    return new ApiClient(transport, warnings, Duration.ZERO, timeoutFactor);
   }
 
   /** Returns the name of the server for use in messages. */
@@ -123,7 +127,8 @@ public final class ApiClient implements AutoCloseable {
   }
 
   /** Like {@link #send(ApiCall)}, with one time limit for the request and its retries. */
-  public <R> R sendWithin(Duration limit, ApiCall<?, R> call) {
+  public <R> R sendWithin(Duration normalLimit, ApiCall<?, R> call) {
+    Duration limit = normalLimit.multipliedBy(timeoutFactor);
     long deadline = System.nanoTime() + limit.toNanos();
     Duration retryFor = Collections.min(List.of(retryTimeout, limit.minus(MIN_ATTEMPT_TIME)));
     return decodeResponse(
@@ -204,7 +209,7 @@ public final class ApiClient implements AutoCloseable {
   }
 
   private ClientResponse exchange(ApiCall<?, ?> call) {
-    return exchange(call, retryTimeout, () -> TIMEOUT);
+    return exchange(call, retryTimeout, () -> TIMEOUT.multipliedBy(timeoutFactor));
   }
 
   private ClientResponse exchange(

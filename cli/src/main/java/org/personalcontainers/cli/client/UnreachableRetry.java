@@ -20,7 +20,8 @@ public final class UnreachableRetry {
 
   /** Runs the request, which must be safe to repeat. */
   public static <T> T call(CliConsole console, Supplier<T> request) {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    Duration timeout = TIMEOUT.multipliedBy(console.environment().timeoutFactor());
+    long deadline = System.nanoTime() + timeout.toNanos();
     String lastReason = "";
     while (true) {
       try {
@@ -31,7 +32,7 @@ public final class UnreachableRetry {
         }
         String reason = String.valueOf(error.getMessage());
         if (!reason.equals(lastReason)) {
-          console.warn(reason + "\n  Retrying for up to one minute...");
+          console.warn(reason + "\n  Retrying for up to " + timeout.toSeconds() + "s...");
           lastReason = reason;
         }
         pause(RETRY_DELAY);

@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.cluster;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -46,6 +47,9 @@ final class ClusterBootstrapCommand implements CliCommand {
       "the cluster already exists, so the join key limits (--open, --ttl, --uses) were not"
           + " changed\n"
           + "To list keys, run: pcctl cluster key ls";
+
+  /** Longer than the agent waits for systemd, so that the agent's error arrives first. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(6);
 
   private final boolean adopt;
 
@@ -142,7 +146,9 @@ final class ClusterBootstrapCommand implements CliCommand {
           console.out().print("\n");
           console.out().flush();
         }
-        trace.record("start manager", () -> agent.send(AgentSocketEndpoints.START_MANAGER));
+        trace.record(
+            "start manager",
+            () -> agent.sendWithin(START_TIMEOUT, AgentSocketEndpoints.START_MANAGER.call()));
       }
       Optional<ClusterInfo> cluster = UnreachableRetry.call(console, () -> localCluster(resolver));
       if (cluster.isPresent()) {

@@ -27,6 +27,9 @@ public interface CliEnvironment {
   /** Blocks to read a line without echo. Returns empty if there is no terminal. */
   Optional<String> readHidden(String prompt);
 
+  /** Returns the factor by which a command extends its timeouts, because this machine is slow. */
+  int timeoutFactor();
+
   /** Where standard output goes. */
   enum OutputKind {
     /** An interactive terminal. */
@@ -45,7 +48,25 @@ public interface CliEnvironment {
 
   /** The environment of the running process. */
   final class SystemEnvironment implements CliEnvironment {
+    /** Several times what pcctl needs to prepare its first request on ordinary hardware. */
+    private static final long NORMAL_START_NANOS = 500_000_000;
+
+    private static final int MAX_TIMEOUT_FACTOR = 8;
+
+    private final long createdNanos = System.nanoTime();
+    private int timeoutFactor;
+
     private SystemEnvironment() {}
+
+    /** A machine on which pcctl starts slowly also has a slow agent and a slow manager. */
+    @Override
+    public synchronized int timeoutFactor() {
+      if (timeoutFactor == 0) {
+        long startNanos = System.nanoTime() - createdNanos;
+        timeoutFactor = Math.clamp(startNanos / NORMAL_START_NANOS, 1, MAX_TIMEOUT_FACTOR);
+      }
+      return timeoutFactor;
+    }
 
     @Override
     public Optional<String> variable(String name) {

@@ -80,7 +80,10 @@ public final class LabBootstrapper {
 
   private static void awaitJoinRequests(RealNode server, List<RealNode> nodes) {
     Await.until(
-        nodes.stream().map(node -> node.scaled(JOIN_TIMEOUT)).max(Duration::compareTo).orElseThrow(),
+        nodes.stream()
+            .map(node -> node.scaled(JOIN_TIMEOUT))
+            .max(Duration::compareTo)
+            .orElseThrow(),
         Duration.ofMillis(server.isVm() ? 2000 : 50),
         "join requests from all nodes on " + server,
         () -> {

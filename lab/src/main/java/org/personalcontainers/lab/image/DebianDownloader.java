@@ -1,12 +1,12 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.CpuArchitecture;
 import org.personalcontainers.lab.real.DebianMirror;
 import org.personalcontainers.lab.real.HostCommand;
 import org.personalcontainers.lab.real.HostFiles;

@@ -1,10 +1,10 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.personalcontainers.lab.real.CpuArchitecture;
 import org.personalcontainers.lab.real.HostCommand;
 import org.personalcontainers.lab.real.HostFiles;
 

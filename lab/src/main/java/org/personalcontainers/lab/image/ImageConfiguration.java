@@ -1,9 +1,9 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.personalcontainers.lab.real.CpuArchitecture;
 
 /** The JSON configuration and manifest of an image. */
 record ImageConfiguration(ImageRecipe recipe, CpuArchitecture architecture, Sha256 layer) {

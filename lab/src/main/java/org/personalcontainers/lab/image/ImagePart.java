@@ -1,8 +1,8 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import java.util.List;
 import java.util.SortedMap;
+import org.personalcontainers.lab.real.CpuArchitecture;
 
 /** One component of an image and its source. */
 sealed interface ImagePart {

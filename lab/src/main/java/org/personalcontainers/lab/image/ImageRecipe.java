@@ -1,8 +1,8 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.personalcontainers.lab.real.CpuArchitecture;
 import org.personalcontainers.lab.real.DebianMirror;
 
 /** Describes how to build an image. Equal recipes have the same hash. */

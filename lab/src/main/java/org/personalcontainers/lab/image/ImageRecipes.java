@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.personalcontainers.lab.real.CpuArchitecture;
 
 /** The catalogue's recipes. Each image starts the same way as its upstream image. */
 final class ImageRecipes {

@@ -1,8 +1,8 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.personalcontainers.lab.real.CpuArchitecture;
 import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.real.LabLock;
 import org.personalcontainers.lab.real.ProgressReporter;

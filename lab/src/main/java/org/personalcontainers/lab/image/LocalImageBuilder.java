@@ -1,12 +1,12 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.personalcontainers.lab.real.CpuArchitecture;
 import org.personalcontainers.lab.real.HostCommand;
 import org.personalcontainers.lab.real.HostFiles;
 import org.personalcontainers.lab.real.HostPrerequisites;

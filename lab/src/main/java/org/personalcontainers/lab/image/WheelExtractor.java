@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.CpuArchitecture;
 import org.personalcontainers.lab.real.HostCommand;
 import org.personalcontainers.lab.real.HostFiles;
 import org.personalcontainers.lab.real.HostPrerequisites;

@@ -51,7 +51,8 @@ public final class HostPrerequisites {
   /** Installs QEMU. For another architecture, also lets the host run the image's programs. */
   static void ensureQemu(VmSettings vm, ProgressReporter progress) {
     String machine = vm.architecture().machineName();
-    String qemu = vm.architecture() == CpuArchitecture.AMD64 ? "qemu-system-x86" : "qemu-system-arm";
+    String qemu =
+        vm.architecture() == CpuArchitecture.AMD64 ? "qemu-system-x86" : "qemu-system-arm";
     install(missing(Map.of("qemu-system-" + machine, qemu, "ssh", "openssh-client")), progress);
     requireDevice("/dev/net/tun", "a VM's network needs a tap device; run: modprobe tun");
     if (vm.architecture() != CpuArchitecture.ofHost()) {

@@ -21,7 +21,9 @@ record LabStatusRow(RealNode node, LabDirectory directory) {
       """;
 
   String format() {
-    String name = node.name() + (node.kind() == NodeKind.PLAIN_HOST ? " (plain host)" : node.isVm() ? " (VM)" : "");
+    String name =
+        node.name()
+            + (node.kind() == NodeKind.PLAIN_HOST ? " (plain host)" : node.isVm() ? " (VM)" : "");
     if (!node.isRunning()) {
       return row(name, node.address(), "off", "-", "-", "-", network());
     }

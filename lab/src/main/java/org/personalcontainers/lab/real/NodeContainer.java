@@ -68,7 +68,8 @@ record NodeContainer(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet,
     command.addAll(List.of("sh", engine().socket().toString(), containerId));
     command.addAll(List.of("env", "PC_LAB_HOME=" + home.root()));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
+    command.addAll(
+        List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
     command.addAll(List.of("org.personalcontainers.lab.Lab", "boot", slot.name().value()));
     command.addAll(List.of("--lab", lab.value()));
     HostCommand.of(command).runChecked();
@@ -86,7 +87,8 @@ record NodeContainer(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet,
 
   @Override
   public List<String> commandLine(long pid, List<String> arguments, boolean terminal) {
-    List<String> command = new ArrayList<>(List.of("nsenter", "-t", Long.toString(pid), "-a", "--"));
+    List<String> command =
+        new ArrayList<>(List.of("nsenter", "-t", Long.toString(pid), "-a", "--"));
     command.addAll(arguments);
     return command;
   }

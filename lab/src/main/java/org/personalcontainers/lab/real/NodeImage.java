@@ -125,7 +125,9 @@ final class NodeImage {
     pool.requireFreeSpace();
     progress.report(
         "Building the node image (once per recipe; "
-            + (isNative() ? "two to four minutes)." : "about 15 minutes, because it is emulated)."));
+            + (isNative()
+                ? "two to four minutes)."
+                : "about 15 minutes, because it is emulated)."));
     clearBuild();
     HostFiles.createDirectory(tree());
     installDebian(progress);
@@ -138,12 +140,12 @@ final class NodeImage {
 
   private void installDebian(ProgressReporter progress) {
     String image = "debian:" + recipe.suite();
-    if (isNative() && engine.docker("pull", "-q", image).withTimeout(Duration.ofMinutes(3)).run().ok()) {
+    if (isNative()
+        && engine.docker("pull", "-q", image).withTimeout(Duration.ofMinutes(3)).run().ok()) {
       progress.report("  Debian " + recipe.suite() + " from the image " + image);
       exportInto(image);
     } else {
-      progress.report(
-          "  Debian " + recipe.suite() + " with debootstrap");
+      progress.report("  Debian " + recipe.suite() + " with debootstrap");
       debootstrap();
     }
   }
@@ -166,7 +168,7 @@ final class NodeImage {
     HostCommand.of(
             "debootstrap",
             "--variant=minbase",
-"--arch=" + architecture,
+            "--arch=" + architecture,
             recipe.suite(),
             tree().toString(),
             DebianMirror.ofHost())

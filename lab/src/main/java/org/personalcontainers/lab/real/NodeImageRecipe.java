@@ -13,10 +13,14 @@ import java.util.List;
 import java.util.Objects;
 
 /** The inputs of the node image, identified by their hash. */
-record NodeImageRecipe(String buildScript, String initScript, String docker28Script, String vmScript) {
+record NodeImageRecipe(
+    String buildScript, String initScript, String docker28Script, String vmScript) {
   static NodeImageRecipe current() {
     return new NodeImageRecipe(
-        resource("build-tree.sh"), resource("lab-init"), resource("docker-28.sh"), resource("vm-tree.sh"));
+        resource("build-tree.sh"),
+        resource("lab-init"),
+        resource("docker-28.sh"),
+        resource("vm-tree.sh"));
   }
 
   String suite() {

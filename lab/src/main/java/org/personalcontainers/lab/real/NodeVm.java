@@ -23,7 +23,8 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
     Path file = file("qemu.pid");
     return HostFiles.read(file)
         .filter(
-            pid -> HostFiles.readOrEmpty(Path.of("/proc", pid, "cmdline")).contains(file.toString()))
+            pid ->
+                HostFiles.readOrEmpty(Path.of("/proc", pid, "cmdline")).contains(file.toString()))
         .map(Long::parseLong);
   }
 
@@ -38,7 +39,11 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
     }
     // The kernel does not change after the image is built, so the journal need not be replayed.
     HostCommand.of(
-            "debugfs", "-c", "-R", "dump /boot/vmlinuz " + file("vmlinuz"), disks.system().toString())
+            "debugfs",
+            "-c",
+            "-R",
+            "dump /boot/vmlinuz " + file("vmlinuz"),
+            disks.system().toString())
         .runChecked();
     List<String> command = new ArrayList<>();
     command.add("qemu-system-" + settings.architecture().machineName());
@@ -48,7 +53,9 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
     HostCommand.of("ip", "link", "set", tap(), "up").runChecked();
   }
 
-  /** The system disk is NVMe, because the kernel has that driver built in and needs no initramfs. */
+  /**
+   * The system disk is NVMe, because the kernel has that driver built in and needs no initramfs.
+   */
   private String options() {
     return """
         %s -smp 2 -m %s -nodefaults -display none -daemonize -pidfile %s
@@ -79,7 +86,9 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
     String accelerator = settings.isEmulated() ? "-accel tcg,thread=multi" : "-accel kvm";
     return accelerator
         + switch (settings.architecture()) {
-          case AMD64 -> " -machine q35 -cpu " + (settings.isEmulated() ? System.getProperty("cpu", "qemu64") : "host");
+          case AMD64 ->
+              " -machine q35 -cpu "
+                  + (settings.isEmulated() ? System.getProperty("cpu", "qemu64") : "host");
           case ARM64 ->
               " -machine virt,gic-version=max -cpu "
                   + (settings.isEmulated() ? "cortex-a72" : "host");

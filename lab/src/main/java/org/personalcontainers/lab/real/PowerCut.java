@@ -1,7 +1,6 @@
 package org.personalcontainers.lab.real;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**

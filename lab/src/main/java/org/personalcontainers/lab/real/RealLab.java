@@ -119,7 +119,9 @@ public final class RealLab implements AutoCloseable {
 
   public List<RealNode> nodes() {
     LabSubnet subnet = subnet();
-    return directory.nodes().stream().map(slot -> new RealNode(home, name(), slot, subnet)).toList();
+    return directory.nodes().stream()
+        .map(slot -> new RealNode(home, name(), slot, subnet))
+        .toList();
   }
 
   public RealNode node(String name) {

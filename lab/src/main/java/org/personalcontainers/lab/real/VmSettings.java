@@ -26,6 +26,8 @@ public record VmSettings(CpuArchitecture architecture, String memory) {
     return architecture != CpuArchitecture.ofHost()
         || !Files.isWritable(Path.of("/dev/kvm"))
         || (architecture == CpuArchitecture.AMD64
-            && !VIRTUALIZATION_FLAG.matcher(HostFiles.readOrEmpty(Path.of("/proc/cpuinfo"))).find());
+            && !VIRTUALIZATION_FLAG
+                .matcher(HostFiles.readOrEmpty(Path.of("/proc/cpuinfo")))
+                .find());
   }
 }

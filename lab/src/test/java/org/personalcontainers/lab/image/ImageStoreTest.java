@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.lab.real.CpuArchitecture;
 import org.personalcontainers.lab.real.HostFiles;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabHome;

@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.image;
 
-import org.personalcontainers.lab.real.CpuArchitecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.lab.real.CpuArchitecture;
 import org.personalcontainers.lab.real.LabException;
 
 /** Tests downloading and verifying packages. */

@@ -130,9 +130,12 @@ class RealKernelTest {
   void resolvesServiceNamesToVirtualIpsOnBothNodes() {
     String exec = "docker exec " + container("mesh_near");
     for (String service : List.of("near", "far")) {
-      String address = vm.shell(exec + " nslookup -type=a " + service + ".").replaceAll("(?s).* ", "");
+      String address =
+          vm.shell(exec + " nslookup -type=a " + service + ".").replaceAll("(?s).* ", "");
       String virtualIps =
-          cluster.first().shell("docker service inspect -f '{{.Endpoint.VirtualIPs}}' mesh_" + service);
+          cluster
+              .first()
+              .shell("docker service inspect -f '{{.Endpoint.VirtualIPs}}' mesh_" + service);
 
       assertTrue(virtualIps.contains(" " + address + "/"), address + " in " + virtualIps);
       assertEquals(service, vm.shell(exec + " wget -T 20 -qO- http://" + service));
@@ -157,7 +160,8 @@ class RealKernelTest {
   @Test
   @Order(5)
   void killsProcessAtMemoryLimitAndReportsIt() {
-    String allocate = "docker exec " + container("mesh_near") + " dd if=/dev/zero of=/dev/null count=1 bs=";
+    String allocate =
+        "docker exec " + container("mesh_near") + " dd if=/dev/zero of=/dev/null count=1 bs=";
 
     assertEquals(0, vm.run((allocate + "8M").split(" ")).exitCode());
     assertEquals(137, vm.run((allocate + "64M").split(" ")).exitCode());
@@ -210,7 +214,8 @@ class RealKernelTest {
           linuxserver/wireguard:1.0.20210914 sleep 10000
         docker exec vpn wg-quick up /vpn.conf > /root/vpn.log 2>&1
         """);
-    String request = "--resolve private.lab.test:8443:" + TUNNEL_ADDRESS + " https://private.lab.test:8443/";
+    String request =
+        "--resolve private.lab.test:8443:" + TUNNEL_ADDRESS + " https://private.lab.test:8443/";
     await("the app to respond through the tunnel", () -> curl(request).equals("private"));
 
     // Fewer containers make the following reboots faster.
@@ -255,7 +260,8 @@ class RealKernelTest {
     vm.reboot();
 
     assertTrue(
-        Long.parseLong(vm.output("date", "+%s")) < lastMonth.plus(Duration.ofDays(1)).getEpochSecond());
+        Long.parseLong(vm.output("date", "+%s"))
+            < lastMonth.plus(Duration.ofDays(1)).getEpochSecond());
     awaitFinding(FindingCode.CLOCK_SKEW);
     vm.output("date", "--set", Instant.now().toString());
     awaitHealthy();
@@ -294,7 +300,10 @@ class RealKernelTest {
 
   private void runDocumentedUfwRules(String document) {
     List<String> rules =
-        HostFiles.read(Checkout.file(document)).orElseThrow().lines().map(String::strip)
+        HostFiles.read(Checkout.file(document))
+            .orElseThrow()
+            .lines()
+            .map(String::strip)
             .filter(line -> line.startsWith("sudo ufw "))
             .map(line -> line.substring("sudo ".length()).replace("192.168.1.0/24", lan()))
             .toList();
