@@ -133,6 +133,11 @@ final class CliAotTraining {
    */
   private record IsolatedEnvironment(String runDirectory) implements CliEnvironment {
     @Override
+    public int timeoutFactor() {
+      return 1;
+    }
+
+    @Override
     public Optional<String> variable(String name) {
       boolean selectsCluster = name.matches("PCCTL_(CONTEXT.*|TOKEN|URL|CA)");
       return selectsCluster ? Optional.empty() : Optional.of(runDirectory);
