@@ -1,8 +1,10 @@
 package org.personalcontainers.manager.stack;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.personalcontainers.core.api.StackList;
@@ -10,6 +12,7 @@ import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.manager.stack.HealthGateController.Timing;
 import org.personalcontainers.manager.stack.IngressCheck.Health;
@@ -36,6 +39,7 @@ final class DeploymentMonitor {
   private final Timer erroring = new Timer();
   private final Timer unreachable = new Timer();
   private final Timer lastRequest = new Timer();
+  private final Set<ServiceName> failedServices = new HashSet<>();
   private List<CompletableFuture<IngressCheck.Result>> requests = List.of();
 
   enum Decision {
@@ -139,11 +143,22 @@ final class DeploymentMonitor {
           .filter(_ -> failing.hasRun(timing.failureTimeout(), now) || hasReason);
     }
     Verdict verdict = failure(problems);
+    problems.forEach(problem -> problem.service().ifPresent(failedServices::add));
+    if (verdict.decision() == Decision.FAIL
+        && rejection.isEmpty()
+        && services.stream().anyMatch(this::isStartingWithoutFailure)) {
+      // Many apps exit until their database runs, which can take minutes if it is being pulled.
+      failing.restart(now);
+    }
     Duration timeout =
         verdict.decision() == Decision.ROLL_BACK
             ? timing.rollbackTimeout()
             : timing.failureTimeout();
     return Optional.of(verdict).filter(_ -> failing.hasRun(timeout, now));
+  }
+
+  private boolean isStartingWithoutFailure(StackList.Service service) {
+    return service.state() == State.STARTING && !failedServices.contains(service.name());
   }
 
   private static List<Problem> problems(

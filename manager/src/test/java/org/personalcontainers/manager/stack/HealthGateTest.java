@@ -273,6 +273,30 @@ class HealthGateTest {
   }
 
   @Test
+  void firstDeploymentDoesNotFailWhileAnotherServiceIsStarting() throws InterruptedException {
+    deploy(1);
+    fixture.observeService("shop", "db", status -> status.running(0));
+    crash("web");
+    advance(120);
+    recover("db");
+    advance(14);
+    assertGate(Status.PENDING, 1);
+    advance(2);
+    assertGate(Status.FAILED, 1);
+  }
+
+  @Test
+  void restartOfFailedServiceDoesNotDelayFailure() throws InterruptedException {
+    deploy(1);
+    crash("db");
+    crash("web");
+    advance(1);
+    fixture.observeService("shop", "db", status -> status.error(Optional.empty()));
+    advance(15);
+    assertGate(Status.FAILED, 1);
+  }
+
+  @Test
   void stackFailsIfSwarmRollsBackToRevisionThatNeverRan() throws InterruptedException {
     deploy(1);
     crash("web");
