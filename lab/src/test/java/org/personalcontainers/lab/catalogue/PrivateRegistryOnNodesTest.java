@@ -128,8 +128,11 @@ class PrivateRegistryOnNodesTest {
 
   @Test
   @Order(3)
-  void everyNodePullsPushedImageWithoutManualLogin() {
+  void everyNodePullsPushedImageWithoutManualLoginOrPull() {
     push("web");
+    for (RealNode node : cluster.nodes()) {
+      assertEquals("", node.output("docker", "image", "ls", "--quiet", HOST + "/web"));
+    }
     first.shell(
         """
         cat > /tmp/pulled.yml <<'END'
