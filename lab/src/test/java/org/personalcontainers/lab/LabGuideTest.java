@@ -46,6 +46,9 @@ class LabGuideTest {
         run(commands.get(i));
         if (i == commands.indexOf("up")) {
           runReadmeCommands();
+        } else if (commands.get(i).equals("up --demo")) {
+          // The second run logs in with the password that the first one generated.
+          run("up --demo");
         }
       }
     } finally {

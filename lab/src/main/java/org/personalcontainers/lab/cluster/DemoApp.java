@@ -1,9 +1,16 @@
 package org.personalcontainers.lab.cluster;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import org.personalcontainers.core.api.StackPasswordList;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
@@ -14,12 +21,12 @@ import org.personalcontainers.lab.real.ProgressReporter;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 
-/**
- * Deploys the core stack and a sample web server on a bootstrapped lab. The sample is Apache httpd,
- * because its image builds in seconds from a Debian package.
- */
+/** Deploys the core stack, and Miniflux with its PostgreSQL database, on a bootstrapped lab. */
 public final class DemoApp {
-  private static final String DOMAIN = "hello.lab.test";
+  private static final String STACK = "miniflux";
+  private static final String COMPOSE_FILE = STACK + ".yml";
+  private static final String DOMAIN = "miniflux.lab.test";
+  private static final List<String> IMAGES = List.of("traefik", "miniflux/miniflux", "postgres");
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final List<RealNode> nodes;
@@ -28,21 +35,55 @@ public final class DemoApp {
     this.nodes = lab.nodes().stream().filter(node -> node.kind() == NodeKind.NODE).toList();
   }
 
-  /** Returns when the first node serves the app. */
+  /** Returns when the admin user can log in through the first node. */
   public void deploy(ProgressReporter progress) {
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), progress);
-    List<Path> images = List.of(store.archive("traefik"), store.archive("httpd"));
-    progress.report("Loading the Traefik and httpd images into the nodes.");
+    List<Path> images = IMAGES.stream().map(store::archive).toList();
+    progress.report("Loading the Traefik, Miniflux and PostgreSQL images into the nodes.");
     nodes.forEach(node -> images.forEach(node::load));
+    RealNode first = nodes.getFirst();
+    String file = "/root/" + COMPOSE_FILE;
+    first.output("sh", "-c", "printf %s \"$1\" > " + file, "sh", composeFile());
     run(progress, "pcctl stack deploy core");
-    run(progress, "pcctl app deploy " + store.name("httpd") + " --name hello --domain " + DOMAIN);
-    Await.until(TIMEOUT, "the sample app to respond", this::responds);
+    run(progress, "pcctl stack deploy " + file + " --set DOMAIN=" + DOMAIN + " --yes");
+    String login = curlCommand(adminPassword());
+    Await.until(TIMEOUT, "Miniflux to accept the login", () -> first.run("sh", "-c", login).ok());
   }
 
-  /** Returns a command that fetches the app's home page from the machine that runs the lab. */
-  public String curlCommand() {
-    return "curl --insecure --noproxy '*' --resolve %1$s:443:%2$s https://%1$s/"
-        .formatted(DOMAIN, nodes.getFirst().address());
+  /** Explains how to open the app from the machine that runs the lab. */
+  public String instructions() {
+    String password = adminPassword();
+    return """
+    To open Miniflux, add "%1$s %2$s" to /etc/hosts, and accept the self-signed certificate:
+      URL:       https://%2$s/
+      User:      admin
+      Password:  %3$s
+    Or call its API:
+      %4$s
+    """
+        .formatted(nodes.getFirst().address(), DOMAIN, password, curlCommand(password));
+  }
+
+  /** Miniflux reads the user from the database, so the request tests both services. */
+  private String curlCommand(String password) {
+    return "curl -fk -m 10 --noproxy '*' --resolve %1$s:443:%2$s -u admin:%3$s https://%1$s/v1/me"
+        .formatted(DOMAIN, nodes.getFirst().address(), password);
+  }
+
+  private String adminPassword() {
+    String json = nodes.getFirst().output("pcctl", "stack", "password", STACK, "--output=json");
+    StackPasswordList list =
+        JsonCodec.of(StackPasswordList.class).read(json.getBytes(StandardCharsets.UTF_8));
+    return Objects.requireNonNull(list.passwords().get(new VariableName("ADMIN_PASSWORD")));
+  }
+
+  private static String composeFile() {
+    try (InputStream stream = DemoApp.class.getResourceAsStream(COMPOSE_FILE)) {
+      return new String(
+          Objects.requireNonNull(stream, COMPOSE_FILE).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void run(ProgressReporter progress, String command) {
@@ -53,14 +94,5 @@ public final class DemoApp {
       throw new LabException("`" + command + "` failed on " + first + ": " + output.text());
     }
     progress.report(output.text());
-  }
-
-  private boolean responds() {
-    try (ProbeConnection connection =
-        ProbeConnection.tls(nodes.getFirst().address(), 443, DOMAIN)) {
-      return connection.get("/") == 200;
-    } catch (IOException e) {
-      return false;
-    }
   }
 }

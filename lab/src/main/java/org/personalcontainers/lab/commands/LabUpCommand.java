@@ -71,7 +71,9 @@ public final class LabUpCommand implements Callable<Integer> {
   @Option(names = "--bare", description = "Install the packages, but do not bootstrap a cluster.")
   private boolean bare;
 
-  @Option(names = "--demo", description = "Also deploy the core stack (Traefik) and a sample app.")
+  @Option(
+      names = "--demo",
+      description = "Also deploy the core stack (Traefik), and Miniflux with PostgreSQL.")
   private boolean demo;
 
   @Option(
@@ -139,7 +141,7 @@ public final class LabUpCommand implements Callable<Integer> {
   private void printNextSteps(RealLab lab) {
     String labFlag = lab.name().toString().equals("lab") ? "" : " --lab " + lab.name();
     if (demo) {
-      System.out.printf("%nOpen the sample app:%n  %s%n", new DemoApp(lab).curlCommand());
+      System.out.printf("%n%s", new DemoApp(lab).instructions());
     }
     System.out.printf("%nTry next:%n");
     if (bare) {
@@ -149,7 +151,7 @@ public final class LabUpCommand implements Callable<Integer> {
       suggest("exec pi1" + labFlag + " -- pcctl cluster status", "show the cluster");
       suggest("exec pi1" + labFlag + " -- pcctl ui", "print a new login link");
       if (!demo) {
-        suggest("up --demo" + labFlag, "deploy Traefik and a sample app");
+        suggest("up --demo" + labFlag, "deploy an app with a database");
       }
       String last = "pi" + layout().nodes();
       suggest("kill " + last + labFlag, "cut the power of a node");

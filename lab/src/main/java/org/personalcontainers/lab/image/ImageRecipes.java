@@ -28,6 +28,7 @@ final class ImageRecipes {
           registry(),
           httpd(),
           postgres(),
+          miniflux(),
           verdaccio());
 
   static final List<UnavailableImage> UNAVAILABLE =
@@ -225,7 +226,7 @@ final class ImageRecipes {
             .workingDirectory(home));
   }
 
-  /** Only the programs and modules that a plain database needs. */
+  /** Only the programs and modules that a plain database and Miniflux need. */
   private static ImageRecipe postgres() {
     String home = "/usr/lib/postgresql/17/";
     Stream<FileCopy> server =
@@ -233,6 +234,7 @@ final class ImageRecipes {
                 home + "bin/postgres",
                 home + "bin/initdb",
                 home + "lib/plpgsql.so",
+                home + "lib/hstore.so",
                 home + "lib/dict_snowball.so",
                 "/usr/share/postgresql/17")
             .map(path -> new FileCopy(path, path));
@@ -252,6 +254,23 @@ final class ImageRecipes {
             .command("postgres")
             .ports("5432/tcp")
             .volumes("/var/lib/postgresql/data"));
+  }
+
+  private static ImageRecipe miniflux() {
+    return new ImageRecipe(
+        ImageName.of("miniflux/miniflux:2.2.6"),
+        List.of(
+            new ImagePart.CaCertificates(),
+            new ImagePart.Busybox(),
+            new ImagePart.TextFile("/entrypoint.sh", resource("miniflux-entrypoint.sh")),
+            new ImagePart.DebianPackage(
+                "miniflux",
+                "2.2.6",
+                List.of(new FileCopy("/usr/bin/miniflux", "/usr/bin/miniflux")))),
+        ContainerDefaults.withEntrypoint("/entrypoint.sh")
+            .command("/usr/bin/miniflux")
+            .ports("8080/tcp")
+            .user("65534"));
   }
 
   /** The last version that runs on Debian's Node.js 20. Like upstream, the image has npm. */
