@@ -48,6 +48,14 @@
 
     <!-- check: fail on unformatted Java files; write: format them. -->
     <format>check</format>
+    <!-- All modules wait for this one, so the check runs in ui, while core compiles. -Dformat also runs it here. -->
+    <format.skip>true</format.skip>
+    <!-- The slowest checks for libraries and annotations that this project does not use. -->
+    <errorprone.unused>-Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DirectInvocationOnMock:OFF -Xep:FloggerArgumentToString:OFF -Xep:ForOverride:OFF -Xep:GuardedBy:OFF -Xep:Immutable:OFF -Xep:IncompatibleArgumentType:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MislabeledAndroidString:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:RxReturnValueIgnored:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF</errorprone.unused>
+    <!-- Most test JVMs exit before the optimizing JIT compiler repays its CPU time. -->
+    <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
+    <!-- The lab builds last, so its tests can use both cores. Real-node tests run one at a time. -->
+    <tests.lab.forks>2</tests.lab.forks>
     <!-- Test tiers: the profiles e2e and e2e-full override the excluded tags. See CONTRIBUTING.md. -->
     <tests.excluded>e2e</tests.excluded>
     <sim.seeds>1000</sim.seeds>
@@ -308,7 +316,7 @@
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <!-- Jazzer attaches an agent to the test JVM. -->
-            <argLine>-XX:+UseSerialGC -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>${tests.jit} -XX:+UseSerialGC -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -323,6 +331,8 @@
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <!-- javac starts with a heap of 8 MB. -->
+              <arg>-J-Xms512m</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -382,12 +392,12 @@
         <executions>
           <execution>
             <id>fetch-formatter</id>
-            <inherited>false</inherited>
             <phase>verify</phase>
             <goals>
               <goal>copy</goal>
             </goals>
             <configuration>
+              <skip>${format.skip}</skip>
               <artifactItems>
                 <artifactItem>
                   <groupId>com.google.googlejavaformat</groupId>
@@ -408,12 +418,12 @@
         <executions>
           <execution>
             <id>format</id>
-            <inherited>false</inherited>
             <phase>verify</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${format.skip}</skip>
               <executable>java</executable>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>
@@ -425,9 +435,9 @@
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
                 <argument>-cp</argument>
                 <argument>${project.build.directory}/format/google-java-format.jar</argument>
-                <argument>${project.basedir}/.mvn/Format.java</argument>
+                <argument>${maven.multiModuleProjectDirectory}/.mvn/Format.java</argument>
                 <argument>${format}</argument>
-                <argument>${project.basedir}</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -437,6 +447,17 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>format</id>
+      <activation>
+        <property>
+          <name>format</name>
+        </property>
+      </activation>
+      <properties>
+        <format.skip>false</format.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- Compiler warnings, Error Prone and NullAway. The pcctl launcher skips them with -Dquick. -->
       <id>static-analysis</id>
@@ -459,7 +480,7 @@
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <!-- NullAway: every reference is non-null unless it is annotated @Nullable. -->
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.personalcontainers -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:JdkObsolete:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.personalcontainers -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:JdkObsolete:OFF ${errorprone.unused}</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -490,13 +511,8 @@
       </build>
     </profile>
     <profile>
-      <!-- Writes target/bom.json in each module. See packaging/README.md. -->
+      <!-- Writes target/bom.json in each module, for a release. See packaging/README.md. -->
       <id>sbom</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
       <build>
         <plugins>
           <plugin>
@@ -529,6 +545,7 @@
       <id>e2e</id>
       <properties>
         <tests.excluded>e2e &amp; !smoke</tests.excluded>
+        <tests.lab.forks>1</tests.lab.forks>
       </properties>
     </profile>
     <profile>
@@ -536,6 +553,7 @@
       <id>e2e-full</id>
       <properties>
         <tests.excluded>none() &amp; any()</tests.excluded>
+        <tests.lab.forks>1</tests.lab.forks>
       </properties>
     </profile>
     <profile>
@@ -709,7 +727,8 @@
                   <attach>false</attach>
                   <deb>${project.build.directory}/${deb.package}_${build.version}_all.deb</deb>
                   <controlDir>${deb}/control</controlDir>
-                  <compression>xz</compression>
+                  <!-- The jars are compressed already; xz would save 1% and take much longer. -->
+                  <compression>gzip</compression>
                   <dataSet>
                     <data>
                       <src>${deb}/files/run</src>

@@ -237,7 +237,7 @@
             <configuration>
               <attach>false</attach>
               <deb>${project.build.directory}/pcctl_${build.version}_all.deb</deb>
-              <compression>xz</compression>
+              <compression>gzip</compression>
               <dataSet>
                 <data>
                   <src>${deb}/files/pcctl</src>

@@ -12,6 +12,11 @@
   <artifactId>core</artifactId>
   <name>Core</name>
 
+  <properties>
+    <!-- These tests parse very large inputs within a CPU time limit, so they need the optimizing JIT compiler. -->
+    <tests.jit>-XX:TieredStopAtLevel=4</tests.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

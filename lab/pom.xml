@@ -114,6 +114,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <forkCount>${tests.lab.forks}</forkCount>
           <!-- The power cut makes system calls through java.lang.foreign. -->
           <argLine>-XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
           <!-- Testcontainers would prefer this variable to the lab's engine. -->

@@ -15,6 +15,8 @@
   <properties>
     <skipTests>false</skipTests>
     <check.skip>${skipTests}</check.skip>
+    <!-- Checks the formatting of the Java files of all modules. See the parent POM. -->
+    <format.skip>false</format.skip>
   </properties>
 
   <build>
@@ -62,6 +64,7 @@
       </activation>
       <properties>
         <check.skip>true</check.skip>
+        <format.skip>true</format.skip>
       </properties>
     </profile>
     <profile>
