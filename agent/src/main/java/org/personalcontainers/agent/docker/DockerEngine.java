@@ -125,14 +125,15 @@ public final class DockerEngine implements DockerDaemon {
     this.settings = new SwarmSettingsUpdater(api);
     this.initTracker = new IncompleteSwarmInitDetector(root, settings::applyDefaults);
     this.infoCache = new DockerInfoCache(api.withTimeout(observeTimeout), System::nanoTime);
-    this.networks =
-        new DockerNetworkOperations(api, this::cluster, new UnderlayInterface(api, runner));
+    UnderlayInterface underlay = new UnderlayInterface(api, runner);
+    this.networks = new DockerNetworkOperations(api, this::cluster, underlay);
     this.registry = new DockerRegistryApi(api);
     this.stacks =
         new StackOperations(
             api,
             new DockerStackDeployCommand(runner, root.resolve("run"), this::cluster),
             registry,
+            underlay::mtu,
             StackOperations.REMOVAL_TIMEOUT);
     this.stackInspector =
         new StackInspector(api.withTimeout(observeTimeout), observeTimeout, registry::lastResult);

@@ -12,6 +12,7 @@ import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.Fact;
 
 /** Deploys and removes stacks. */
 final class StackOperations {
@@ -21,13 +22,16 @@ final class StackOperations {
   private final DockerStackDeployCommand runner;
   private final StackConfigsAndSecrets objects;
   private final ImageDigestResolver digestResolver;
+  private final Supplier<Fact<Integer>> linkMtu;
   private final Duration removalTimeout;
 
   StackOperations(
       DockerApiClient api,
       DockerStackDeployCommand runner,
       DockerRegistryApi registry,
+      Supplier<Fact<Integer>> linkMtu,
       Duration removalTimeout) {
+    this.linkMtu = linkMtu;
     this.removalTimeout = removalTimeout;
     this.runner = runner;
     this.objects = new StackConfigsAndSecrets(api);
@@ -107,7 +111,28 @@ final class StackOperations {
     if (!(removed instanceof DaemonResult.Done) || changed.isEmpty()) {
       return removed;
     }
-    RenderedStack pinned = digestResolver.pin(diff.running(), changed.get(), logins.credentials());
+    return switch (linkMtu.get()) {
+      case Fact.Known<Integer>(Integer mtu) ->
+          deployChanged(name, diff, withMtu(changed.get(), mtu), logins);
+      case Fact.Unknown<Integer>(String reason) -> new DaemonResult.Indeterminate(reason);
+    };
+  }
+
+  /**
+   * Docker applies the MTU only to networks that it creates. The hashes of the services stay the
+   * same, so no service restarts because of it.
+   */
+  private static RenderedStack withMtu(RenderedStack stack, int mtu) {
+    return mtu < UnderlayInterface.DEFAULT_MTU
+            && ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+                instanceof ComposeParseResult.Parsed(var file, _)
+        ? new RenderedStack(ComposeYaml.withMtu(file, mtu), stack.configs(), stack.secrets())
+        : stack;
+  }
+
+  private DaemonResult deployChanged(
+      StackName name, RunningStackDiff diff, RenderedStack changed, ServiceCredentials logins) {
+    RenderedStack pinned = digestResolver.pin(diff.running(), changed, logins.credentials());
     return logins.isNeeded(diff.running())
         ? runner.deploy(name, logins.label(pinned), logins.clientConfig(diff.file()))
         : runner.deploy(name, pinned);

@@ -100,7 +100,6 @@ public final class HostFactCollector {
         routes(),
         read("/etc/ufw/ufw.conf").lines().anyMatch("ENABLED=yes"::equals)
             && !read("/etc/ufw/user.rules").contains("7674"),
-        isIpvsMissing(),
         clock,
         glusterVersion,
         glusterUsage);
@@ -169,14 +168,6 @@ public final class HostFactCollector {
     String device = line.group(1);
     return new HostFacts.Route(
         Subnet.parse(subnet), device, device.matches("docker.*|br-[0-9a-f]{12}"));
-  }
-
-  private boolean isIpvsMissing() {
-    try {
-      return new KernelModules(files).isKnownMissing("ip_vs");
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   private String read(String path) {

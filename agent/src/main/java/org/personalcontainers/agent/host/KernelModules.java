@@ -2,6 +2,7 @@ package org.personalcontainers.agent.host;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.core.status.Fact;
@@ -25,6 +26,21 @@ record KernelModules(NodeFileSystem files) {
             + ": "
             + directory
             + " does not exist");
+  }
+
+  /**
+   * Returns whether the kernel has IPVS, or empty if that is unknown. An installed module counts,
+   * because Docker loads it on demand.
+   */
+  Optional<Boolean> hasIpvs() throws IOException {
+    if (files.exists("/proc/net/ip_vs")) {
+      return Optional.of(true);
+    }
+    // Only a kernel that can load modules has /proc/modules.
+    return missing(List.of("ip_vs"))
+        .ifKnown()
+        .map(SortedSet::isEmpty)
+        .or(() -> files.exists("/proc/modules") ? Optional.empty() : Optional.of(false));
   }
 
   private String readList(String directory, String list) throws IOException {

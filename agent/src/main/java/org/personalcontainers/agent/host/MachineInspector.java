@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -34,6 +35,7 @@ final class MachineInspector {
   private final NodeFileSystem files;
   private final MacvlanParentInterfaces interfaces;
   private volatile boolean hasAllModules;
+  private volatile boolean hasIpvs;
 
   MachineInspector(NodeFileSystem files, MacvlanParentInterfaces interfaces) {
     this.files = files;
@@ -56,7 +58,8 @@ final class MachineInspector {
         readOnly(disks.keySet()),
         HostAddresses.list(),
         interfaces.names(),
-        ResolvConf.nameServers(files));
+        ResolvConf.nameServers(files),
+        ipvs());
   }
 
   private long memory() throws IOException {
@@ -103,6 +106,12 @@ final class MachineInspector {
     Fact<SortedSet<String>> missing = new KernelModules(files).missing(MODULES);
     hasAllModules = missing.ifKnown().filter(SortedSet::isEmpty).isPresent();
     return missing;
+  }
+
+  private Optional<Boolean> ipvs() throws IOException {
+    Optional<Boolean> found = hasIpvs ? Optional.of(true) : new KernelModules(files).hasIpvs();
+    hasIpvs = found.orElse(false);
+    return found;
   }
 
   private Fact<ClockSync> clock() {

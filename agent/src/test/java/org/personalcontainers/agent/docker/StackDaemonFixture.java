@@ -69,6 +69,7 @@ abstract class StackDaemonFixture {
         daemon.client(),
         new DockerStackDeployCommand(runner, runDirectory, () -> Fact.unknown("not observed")),
         new DockerRegistryApi(daemon.client()),
+        () -> Fact.known(UnderlayInterface.DEFAULT_MTU),
         removalTimeout);
   }
 

@@ -100,6 +100,23 @@ class MachineInspectorTest {
   }
 
   @Test
+  void reportsIpvsAsMissingOnlyIfKernelCannotLoadIt() throws IOException {
+    assertEquals(Optional.of(false), inspect().ipvs(), "a kernel without module support");
+    write("proc/modules", "");
+    assertEquals(Optional.empty(), inspect().ipvs(), "the list of modules is missing");
+    write(MODULES + "modules.dep", "kernel/drivers/net/vxlan/vxlan.ko.xz:\n");
+    assertEquals(Optional.of(false), inspect().ipvs());
+    write(MODULES + "modules.dep", "kernel/net/netfilter/ipvs/ip_vs.ko.xz:\n");
+    assertEquals(Optional.of(true), inspect().ipvs(), "installed, but not loaded yet");
+  }
+
+  @Test
+  void findsIpvsInKernelWithoutModules() throws IOException {
+    write("proc/net/ip_vs", "IP Virtual Server version 1.2.1 (size=4096)\n");
+    assertEquals(Optional.of(true), inspect().ipvs());
+  }
+
+  @Test
   void readsClockStateFromTimesyncd() throws IOException {
     assertInstanceOf(Fact.Unknown.class, inspect().clock());
     Files.createDirectories(root.resolve("run/systemd/timesync"));

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,6 +67,7 @@ public record HostChecks(
         new ArrayList<>(
             List.of(
                 kernelModules(),
+                ipvs(),
                 memoryCgroup(),
                 timeSync(),
                 portsInUse(),
@@ -93,11 +93,7 @@ public record HostChecks(
     DiagnosticCheck check = check("kernel-modules");
     return check.given(
         status.machine().flatMap(MachineStatus::missingModules),
-        absent -> {
-          SortedSet<String> missing = new TreeSet<>(absent);
-          if (facts.ipvsMissing()) {
-            missing.add("ip_vs");
-          }
+        missing -> {
           if (missing.isEmpty()) {
             return check.passed("No required kernel module is missing.");
           }
@@ -109,6 +105,22 @@ public record HostChecks(
                   || (member && missing.contains("vxlan"));
           return fatal ? check.failed(message, remedy) : check.warning(message, remedy);
         });
+  }
+
+  private DiagnosticResult ipvs() {
+    DiagnosticCheck check = check("ipvs");
+    return status
+        .machine()
+        .ifKnown()
+        .flatMap(MachineStatus::ipvs)
+        .map(
+            available ->
+                available
+                    ? check.passed("The kernel has IPVS, for virtual IPs and the routing mesh.")
+                    : check.warning(
+                        "The kernel has no IPVS, so stacks are deployed with endpoint_mode: dnsrr and host-mode ports. A published port answers only on the nodes that run its service.",
+                        "To use virtual IPs and the routing mesh, install a kernel with the module ip_vs, reboot, and deploy the stacks again."))
+        .orElseGet(() -> check.skipped("The agent cannot tell whether the kernel has IPVS."));
   }
 
   private DiagnosticResult memoryCgroup() {

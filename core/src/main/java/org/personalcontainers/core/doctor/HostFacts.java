@@ -24,7 +24,6 @@ import org.personalcontainers.core.status.MachineStatus;
  * @param listeners the listening sockets
  * @param routes the IPv4 routes
  * @param ufwUnconfigured whether ufw is enabled and has no rule for the cluster
- * @param ipvsMissing true only if the module is known to be missing
  * @param clock according to the kernel, whichever time service runs
  */
 public record HostFacts(
@@ -32,7 +31,6 @@ public record HostFacts(
     Fact<List<Listener>> listeners,
     Fact<List<Route>> routes,
     boolean ufwUnconfigured,
-    boolean ipvsMissing,
     Optional<MachineStatus.ClockSync> clock,
     Optional<String> glusterVersion,
     Optional<GlusterUsage> glusterUsage) {

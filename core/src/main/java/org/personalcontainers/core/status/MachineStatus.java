@@ -20,6 +20,8 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param interfaces all names of all interfaces, including those without an address but not
  *     container-only ones; empty if they cannot be listed
  * @param nameServers the configured DNS servers; empty if they cannot be determined
+ * @param ipvs whether the kernel has IPVS, possibly as a module that is not loaded yet; empty if
+ *     unknown
  */
 public record MachineStatus(
     long memory,
@@ -30,7 +32,8 @@ public record MachineStatus(
     SortedSet<HostPath> readOnly,
     SortedMap<IpAddress, String> addresses,
     Optional<SortedSet<String>> interfaces,
-    Optional<SortedSet<IpAddress>> nameServers) {
+    Optional<SortedSet<IpAddress>> nameServers,
+    Optional<Boolean> ipvs) {
   public MachineStatus {
     missingModules = missingModules.map(SortedCopies::copy);
     disks = SortedCopies.copy(disks);

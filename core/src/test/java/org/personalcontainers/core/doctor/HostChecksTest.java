@@ -72,14 +72,14 @@ class HostChecksTest {
             new TreeSet<>(),
             new TreeMap<>(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Optional.of(tuned));
     NodeStatus node = status.machine(Fact.known(machine)).build();
     HostFacts facts =
         new HostFacts(
             swarmConflicts,
             Fact.known(listeners),
             Fact.known(routes),
-            !tuned,
             !tuned,
             Optional.of(
                 tuned
@@ -105,8 +105,7 @@ class HostChecksTest {
   @Test
   void onlyWarnsAboutLimitationsThatAllowBootstrap() {
     tuned = false;
-    assertProblems(
-        "WARNING kernel-modules", "WARNING memory-cgroup", "WARNING time-sync", "WARNING ufw");
+    assertProblems("WARNING ipvs", "WARNING memory-cgroup", "WARNING time-sync", "WARNING ufw");
   }
 
   @ParameterizedTest

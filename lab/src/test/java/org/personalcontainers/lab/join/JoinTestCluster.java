@@ -84,7 +84,7 @@ final class JoinTestCluster implements AutoCloseable {
             now::get,
             new Random(3),
             Stopwatch.NOOP,
-            StateChangeRequest.Proposal.Accepted::new);
+            (state, _) -> new StateChangeRequest.Proposal.Accepted(state));
     ApiRouter bootstrap =
         new BootstrapEndpoints(
                 bootstrapper,

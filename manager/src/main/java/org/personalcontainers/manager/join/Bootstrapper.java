@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.JoinKeyList;
@@ -18,6 +18,7 @@ import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.tree.FileProblem;
@@ -58,7 +59,9 @@ public final class Bootstrapper {
   private final InstantSource clock;
   private final RandomGenerator random;
   private final Stopwatch stopwatch;
-  private final Function<ClusterState, StateChangeRequest.Proposal.Accepted> deployStacks;
+  private final BiFunction<
+          ClusterState, SortedMap<NodeName, Observation>, StateChangeRequest.Proposal.Accepted>
+      deployStacks;
 
   /** Whether the local agent has received its admission. */
   private boolean agentNotified;
@@ -81,7 +84,9 @@ public final class Bootstrapper {
       InstantSource clock,
       RandomGenerator random,
       Stopwatch stopwatch,
-      Function<ClusterState, StateChangeRequest.Proposal.Accepted> deployStacks) {
+      BiFunction<
+              ClusterState, SortedMap<NodeName, Observation>, StateChangeRequest.Proposal.Accepted>
+          deployStacks) {
     this.store = store;
     this.agent = agent;
     this.clock = clock;
@@ -146,7 +151,7 @@ public final class Bootstrapper {
       String fullYaml = yaml.isPresent() ? draft.yaml() : ClusterYaml.print(draft.spec());
       ClusterState blank =
           ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
-      ClusterState first = deployStacks.apply(blank).state();
+      ClusterState first = deployStacks.apply(blank, draft.observations()).state();
       return new DryRunResult.Ready(
           fullYaml,
           first.planningInput(draft.observations()),
@@ -273,7 +278,8 @@ public final class Bootstrapper {
     random.nextBytes(id);
     ClusterId cluster = new ClusterId(draft.spec().cluster() + "-" + HexFormat.of().formatHex(id));
     StateChangeRequest.Proposal.Accepted first =
-        deployStacks.apply(ClusterState.initial(draft.spec(), draft.ledger(cluster)));
+        deployStacks.apply(
+            ClusterState.initial(draft.spec(), draft.ledger(cluster)), draft.observations());
     List<DocumentWrite> writes = new ArrayList<>(first.writes());
     writes.add(ClusterStateDocument.write(first.state(), DocumentWrite.ABSENT));
     writes.add(ClusterCaRecords.write(ClusterCa.create(cluster)));

@@ -11,6 +11,7 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -19,9 +20,11 @@ import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.status.StackStatus;
@@ -70,12 +73,13 @@ public record SpecStackDeployer(
   }
 
   /** Returns a function that deploys the stacks in the initial spec of a new cluster. */
-  public static Function<ClusterState, Proposal.Accepted> forBootstrap(InstantSource clock) {
-    return state ->
+  public static BiFunction<ClusterState, SortedMap<NodeName, Observation>, Proposal.Accepted>
+      forBootstrap(InstantSource clock) {
+    return (state, observations) ->
         new SpecStackDeployer(
                 new StackRepository(Collections.emptySortedMap()),
                 _ -> Optional.empty(),
-                initial -> initial.planningInput(Collections.emptySortedMap()),
+                initial -> initial.planningInput(observations),
                 new Attribution("bootstrap", clock.instant()))
             .deployChanged(Optional.empty(), state);
   }

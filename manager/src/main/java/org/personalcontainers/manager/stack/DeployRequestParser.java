@@ -25,10 +25,14 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
+import org.personalcontainers.core.compose.yaml.IpvsFallback;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.Attribution;
 import org.personalcontainers.manager.cluster.NameListFormatter;
@@ -106,7 +110,8 @@ public record DeployRequestParser(
           throw ApiException.invalidStack(problems);
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
         new FixedAddressCheck(spec, placement.input()).validate(request.text(), file);
-        VolumePlacement.Placed placed = placement.place(name, file);
+        IpvsFallback.Result routed = withIpvsFallback(file);
+        VolumePlacement.Placed placed = placement.place(name, routed.file());
         StackEdit.Input input =
             edit.map(base -> base.withFiles(request, placed.file()))
                 .orElseGet(() -> new StackEdit.Input(request, placed.file()));
@@ -118,7 +123,11 @@ public record DeployRequestParser(
                 attribution,
                 binds,
                 largeFiles),
-            Stream.of(warnings(request, warnings), placed.warnings(), passwords.warnings())
+            Stream.of(
+                    warnings(request, warnings),
+                    routed.warnings(),
+                    placed.warnings(),
+                    passwords.warnings())
                 .flatMap(List::stream)
                 .toList(),
             TraefikHostNames.of(file),
@@ -128,6 +137,36 @@ public record DeployRequestParser(
             passwords.generated());
       }
     };
+  }
+
+  /**
+   * Applies the fallback if a node lacks IPVS. A stack that has the fallback keeps it until every
+   * node is known to have IPVS, so that an unreachable node does not change its services.
+   */
+  private IpvsFallback.Result withIpvsFallback(ComposeFile file) {
+    PlanningInput input = placement.input();
+    List<NodeName> lacking = new ArrayList<>();
+    List<NodeName> unknown = new ArrayList<>();
+    for (NodeName node : input.spec().nodes().keySet()) {
+      Optional<Boolean> ipvs =
+          input
+              .status(node)
+              .flatMap(status -> status.machine().ifKnown())
+              .flatMap(MachineStatus::ipvs);
+      if (ipvs.isEmpty()) {
+        unknown.add(node);
+      } else if (!ipvs.get()) {
+        lacking.add(node);
+      }
+    }
+    if (!lacking.isEmpty()) {
+      return IpvsFallback.apply(file, "IPVS is missing on " + NameListFormatter.format(lacking));
+    }
+    return !unknown.isEmpty()
+            && previous.map(StackRevision::stack).filter(IpvsFallback::isApplied).isPresent()
+        ? IpvsFallback.apply(
+            file, "IPVS may still be missing on " + NameListFormatter.format(unknown))
+        : new IpvsFallback.Result(file, List.of());
   }
 
   /**

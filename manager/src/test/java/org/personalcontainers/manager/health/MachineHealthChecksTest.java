@@ -95,7 +95,8 @@ class MachineHealthChecksTest {
             new TreeSet<>(),
             new TreeMap<>(),
             Optional.empty(),
-            Optional.of(new TreeSet<>(Stream.of(dns).map(IpAddress::new).toList())));
+            Optional.of(new TreeSet<>(Stream.of(dns).map(IpAddress::new).toList())),
+            Optional.empty());
     inputs.status(node, status -> status.toBuilder().machine(Fact.known(machine)).build());
   }
 

@@ -70,7 +70,7 @@ abstract class AdmissionFixture {
             now::get,
             new Random(4),
             Stopwatch.NOOP,
-            StateChangeRequest.Proposal.Accepted::new);
+            (state, _) -> new StateChangeRequest.Proposal.Accepted(state));
     BootstrapMessages.Request request =
         new BootstrapMessages.Request(Optional.empty(), Optional.empty());
     assertInstanceOf(Bootstrapper.Result.Created.class, bootstrapper.bootstrap(request));

@@ -201,7 +201,6 @@ final class AdoptionTest {
             Fact.known(List.of()),
             Fact.known(List.of()),
             false,
-            false,
             Optional.empty(),
             Optional.empty(),
             Optional.of(new HostFacts.GlusterUsage(clients, splitBrain)));
@@ -243,7 +242,7 @@ final class AdoptionTest {
         () -> Instant.EPOCH,
         new Random(1),
         Stopwatch.NOOP,
-        StateChangeRequest.Proposal.Accepted::new);
+        (state, _) -> new StateChangeRequest.Proposal.Accepted(state));
   }
 
   private Bootstrapper.DryRunResult.Ready dryRun() {

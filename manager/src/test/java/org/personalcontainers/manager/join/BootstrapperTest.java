@@ -30,6 +30,7 @@ import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.manager.preview.FreshNodes;
+import org.personalcontainers.manager.preview.MachineFixtures;
 import org.personalcontainers.manager.reconciler.Stopwatch;
 import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.stack.StackRepository;
@@ -114,7 +115,6 @@ class BootstrapperTest {
             Fact.known(listeners),
             Fact.known(List.of()),
             false,
-            false,
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));
@@ -164,6 +164,25 @@ class BootstrapperTest {
     String compose =
         new StackRepository(store.documents()).revisions(core).getFirst().stack().compose();
     assertTrue(compose.contains("admin.example.org"), compose);
+  }
+
+  @Test
+  void deploysInitialStacksWithDnsrrIfNodeLacksIpvs() throws Exception {
+    agent.setStatus(
+        MachineFixtures.withMachine(
+            MachineFixtures.withIpvs(Optional.of(false)), FreshNodes.status(new NodeName("pi1"))));
+    String yaml =
+        "cluster: home\nnodes: {pi1: {address: 192.168.1.11}}\nstacks: {core: {set: {domain: example.org}}}\n";
+
+    assertInstanceOf(Bootstrapper.Result.Created.class, bootstrap(Optional.of(yaml)));
+
+    String compose =
+        new StackRepository(store.documents())
+            .revisions(new StackName("core"))
+            .getFirst()
+            .stack()
+            .compose();
+    assertTrue(compose.contains("dnsrr"), compose);
   }
 
   @Test

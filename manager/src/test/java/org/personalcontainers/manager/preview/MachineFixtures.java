@@ -10,12 +10,19 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 
-/** Creates machine statuses for tests in which only addresses and interfaces matter. */
+/** Creates machine statuses for tests in which only a few facts matter. */
 public final class MachineFixtures {
   private MachineFixtures() {}
 
   public static MachineStatus machine(
       SortedMap<IpAddress, String> addresses, Optional<SortedSet<String>> interfaces) {
+    return machine(addresses, interfaces, Optional.empty());
+  }
+
+  private static MachineStatus machine(
+      SortedMap<IpAddress, String> addresses,
+      Optional<SortedSet<String>> interfaces,
+      Optional<Boolean> ipvs) {
     return new MachineStatus(
         1024,
         Fact.unknown("not observed"),
@@ -25,7 +32,12 @@ public final class MachineFixtures {
         new TreeSet<>(),
         addresses,
         interfaces,
-        Optional.empty());
+        Optional.empty(),
+        ipvs);
+  }
+
+  public static MachineStatus withIpvs(Optional<Boolean> ipvs) {
+    return machine(new TreeMap<>(), Optional.empty(), ipvs);
   }
 
   /** Returns the node status with the given machine status. */

@@ -230,6 +230,11 @@ public final class ComposeYaml {
             }));
   }
 
+  /** Prints a rendered file with an MTU on those of its own overlay networks that have none. */
+  public static String withMtu(ComposeFile rendered, int mtu) {
+    return ComposePrinter.print(StackNetworks.withMtu(rendered, mtu));
+  }
+
   /** Returns the definitions of the networks that swarm creates for the stack, by swarm name. */
   public static SortedMap<String, String> networks(ComposeFile file, StackName stack) {
     return StackNetworks.of(file, stack);

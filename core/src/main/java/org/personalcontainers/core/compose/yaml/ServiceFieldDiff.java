@@ -34,6 +34,7 @@ public record ServiceFieldDiff(Version before, Version after) {
       Set.of(
           "deploy.labels." + ServiceHashLabel.NAME,
           "deploy.labels." + NamedVolumes.NODE_LABEL,
+          "deploy.labels." + IpvsFallback.LABEL,
           "labels." + RenderedServices.RESTART_LABEL);
 
   /** One version of a stack. */

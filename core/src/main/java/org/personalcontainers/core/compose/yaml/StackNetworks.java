@@ -24,13 +24,36 @@ final class StackNetworks {
     for (ResourceName key : used(file)) {
       YamlNode.Mapping network = network(file, key);
       ComposeNode node = new ComposeNode(KeyPath.ROOT, network);
-      if (node.child("external").filter(external -> !external.hasText("false")).isEmpty()) {
+      if (!isExternal(node)) {
         networks.put(
             node.child("name").flatMap(ComposeNode::text).orElse(stack + "_" + key),
             ComposePrinter.print(YamlTreeEdits.without(network, "name")));
       }
     }
     return networks;
+  }
+
+  /** Sets the MTU of each overlay network that swarm creates, unless the file sets one. */
+  static YamlNode.Mapping withMtu(ComposeFile file, int mtu) {
+    YamlNode.Mapping document = file.document();
+    for (ResourceName key : used(file)) {
+      YamlNode.Mapping network = network(file, key);
+      ComposeNode node = new ComposeNode(KeyPath.ROOT, network);
+      if (!isExternal(node)
+          && node.child("driver").flatMap(ComposeNode::text).orElse("overlay").equals("overlay")) {
+        YamlNode.Mapping changed =
+            YamlTreeEdits.withSetting(
+                network, "driver_opts", "com.docker.network.driver.mtu", String.valueOf(mtu));
+        document =
+            YamlTreeEdits.update(
+                document, "networks", all -> YamlTreeEdits.with(all, key.value(), changed));
+      }
+    }
+    return document;
+  }
+
+  private static boolean isExternal(ComposeNode network) {
+    return network.child("external").filter(external -> !external.hasText("false")).isPresent();
   }
 
   private static SortedSet<ResourceName> used(ComposeFile file) {

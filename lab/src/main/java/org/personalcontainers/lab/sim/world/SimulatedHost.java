@@ -70,7 +70,8 @@ final class SimulatedHost implements HostSystem {
         new TreeSet<>(),
         SortedCopies.copy(Map.of(address, "eth0")),
         Optional.of(SortedCopies.copy(List.of("eth0"))),
-        Optional.empty());
+        Optional.empty(),
+        Optional.of(true));
   }
 
   private Optional<String> unavailability() {
