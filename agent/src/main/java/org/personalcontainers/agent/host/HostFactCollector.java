@@ -104,7 +104,6 @@ public final class HostFactCollector {
         output("ss", "-Hlntup").map(HostFactCollector::listeners),
         routes,
         isUfwBlocking(routes.ifKnown().orElse(List.of())),
-        isIpvsMissing(),
         clock,
         glusterVersion,
         glusterUsage);
@@ -185,14 +184,6 @@ public final class HostFactCollector {
     String device = line.group(1);
     return new HostFacts.Route(
         Subnet.parse(subnet), device, device.matches("docker.*|br-[0-9a-f]{12}"));
-  }
-
-  private boolean isIpvsMissing() {
-    try {
-      return new KernelModules(files).isKnownMissing("ip_vs");
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   private String read(String path) {

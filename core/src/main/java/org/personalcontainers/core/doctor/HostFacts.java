@@ -25,7 +25,6 @@ import org.personalcontainers.core.status.MachineStatus;
  * @param routes the IPv4 routes
  * @param ufwUnconfigured whether ufw is enabled and blocks a port that containers need on their
  *     node
- * @param ipvsMissing true only if the module is known to be missing
  * @param clock according to the kernel, whichever time service runs
  */
 public record HostFacts(
@@ -33,7 +32,6 @@ public record HostFacts(
     Fact<List<Listener>> listeners,
     Fact<List<Route>> routes,
     boolean ufwUnconfigured,
-    boolean ipvsMissing,
     Optional<MachineStatus.ClockSync> clock,
     Optional<String> glusterVersion,
     Optional<GlusterUsage> glusterUsage) {
