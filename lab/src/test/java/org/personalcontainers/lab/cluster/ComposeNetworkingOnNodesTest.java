@@ -80,7 +80,7 @@ class ComposeNetworkingOnNodesTest {
             .formatted(stack, file.replace("HOSTNAME", hostname), option);
     CommandResult result = RetryingCli.run(pi1, "sh", "-c", script);
     assertTrue(result.ok(), result::toString);
-    return result.text();
+    return result.out() + result.err();
   }
 
   private void awaitOutput(RealNode node, String script, String expected) {

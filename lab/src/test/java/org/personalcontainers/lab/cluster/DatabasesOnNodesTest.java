@@ -90,9 +90,7 @@ class DatabasesOnNodesTest {
   void startsOnNodeThatHasTheVolume() {
     holder.output("docker", "volume", "create", "shop_data");
     String output = deploy(1, "");
-    assertFalse(
-        output.lines().anyMatch(line -> line.contains("warning") && !line.contains("IPVS")),
-        output);
+    assertFalse(output.contains("warning"), output);
     Await.until(TIMEOUT, "the database to start on " + holder, () -> sql("select 1").ok());
     assertTrue(sql("create table items(name text); insert into items values ('one')").ok());
 
