@@ -54,8 +54,6 @@
     <errorprone.unused>-Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DirectInvocationOnMock:OFF -Xep:FloggerArgumentToString:OFF -Xep:ForOverride:OFF -Xep:GuardedBy:OFF -Xep:Immutable:OFF -Xep:IncompatibleArgumentType:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MislabeledAndroidString:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:RxReturnValueIgnored:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF</errorprone.unused>
     <!-- Most test JVMs exit before the optimizing JIT compiler repays its CPU time. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
-    <!-- The lab builds last, so its tests can use both cores. Real-node tests run one at a time. -->
-    <tests.lab.forks>2</tests.lab.forks>
     <!-- Test tiers: the profiles e2e and e2e-full override the excluded tags. See CONTRIBUTING.md. -->
     <tests.excluded>e2e</tests.excluded>
     <sim.seeds>1000</sim.seeds>
@@ -545,7 +543,6 @@
       <id>e2e</id>
       <properties>
         <tests.excluded>e2e &amp; !smoke</tests.excluded>
-        <tests.lab.forks>1</tests.lab.forks>
       </properties>
     </profile>
     <profile>
@@ -553,7 +550,6 @@
       <id>e2e-full</id>
       <properties>
         <tests.excluded>none() &amp; any()</tests.excluded>
-        <tests.lab.forks>1</tests.lab.forks>
       </properties>
     </profile>
     <profile>

@@ -114,7 +114,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>${tests.lab.forks}</forkCount>
           <!-- The power cut makes system calls through java.lang.foreign. -->
           <argLine>-XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
           <!-- Testcontainers would prefer this variable to the lab's engine. -->
@@ -124,6 +123,8 @@
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
           </environmentVariables>
           <systemPropertyVariables>
+            <!-- Only methods with @Execution(CONCURRENT) run in parallel. Classes still run one at a time. -->
+            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
             <sim.seeds>${sim.seeds}</sim.seeds>
           </systemPropertyVariables>
         </configuration>
