@@ -35,6 +35,7 @@ stacks:
   - StacksOnNodesTest
 
 apps:
+  - ComposeNetworkingOnNodesTest
   - DatabasesOnNodesTest
   - OneServerTest
   - RegistryOnNodesTest

@@ -18,6 +18,13 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
     implements NodeMachine {
   private static final int SSH_PORT = 2222;
 
+  /**
+   * With fixed addresses, QEMU reuses the code that it translated for an earlier process. These
+   * parameters halve the boot time.
+   */
+  private static final String EMULATION_PARAMETERS =
+      "norandmaps mitigations=off init_on_alloc=0 systemd.default_device_timeout_sec=600";
+
   @Override
   public Optional<Long> pid() {
     Path file = file("qemu.pid");
@@ -86,9 +93,7 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
     String accelerator = settings.isEmulated() ? "-accel tcg,thread=multi" : "-accel kvm";
     return accelerator
         + switch (settings.architecture()) {
-          case AMD64 ->
-              " -machine q35 -cpu "
-                  + (settings.isEmulated() ? System.getProperty("cpu", "qemu64") : "host");
+          case AMD64 -> " -machine q35 -cpu " + (settings.isEmulated() ? "qemu64" : "host");
           case ARM64 ->
               " -machine virt,gic-version=max -cpu "
                   + (settings.isEmulated() ? "cortex-a72" : "host");
@@ -101,7 +106,8 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
         " ",
         "root=/dev/nvme0n1 rootwait rw init=/usr/local/sbin/lab-vm-init",
         "console=" + (settings.architecture() == CpuArchitecture.AMD64 ? "ttyS0" : "ttyAMA0"),
-        "net.ifnames=0 mitigations=off loglevel=4 systemd.default_device_timeout_sec=600",
+        "net.ifnames=0 loglevel=4",
+        settings.isEmulated() ? EMULATION_PARAMETERS : "",
         "LAB_NAME=" + slot.name(),
         "LAB_ADDRESS=" + subnet.address(slot.host()),
         "LAB_KEY=" + HostFiles.read(file("key.pub")).orElseThrow().split(" ")[1]);
