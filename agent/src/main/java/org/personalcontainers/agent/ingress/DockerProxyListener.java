@@ -86,6 +86,10 @@ public final class DockerProxyListener implements AutoCloseable {
     }
   }
 
+  int connections() {
+    return server.connections();
+  }
+
   /** Blocks for a few seconds if Traefik is in the middle of a provider pass. */
   @Override
   public void close() throws IOException {

@@ -55,8 +55,7 @@ class RegistryCredentialsTest extends StackDaemonFixture {
             "services: {web: {image: '" + image + "'}}", new TreeMap<>(), new TreeMap<>());
     assertEquals(
         new DaemonResult.Done(),
-        daemon
-            .docker(directory, this::record)
+        operations(daemon, run, this::record, Duration.ZERO)
             .deploy(new StackName("blog"), stack, List.of(credentials)));
     try (Stream<Path> left = Files.list(run)) {
       assertEquals(List.of(), left.toList());

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +142,11 @@ class DockerSocketProxyLeakTest {
   /** Returns the raw response, including headers. */
   private String send(String method, String target) throws IOException {
     String request = method + " " + target + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+    // The server releases a connection after the client has seen it close. On a busy machine,
+    // consecutive requests would otherwise reach the connection limit.
+    while (listener.connections() > 0) {
+      LockSupport.parkNanos(100_000);
+    }
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       ByteBuffer bytes = ByteBuffer.wrap(request.getBytes(UTF_8));
       while (bytes.hasRemaining()) {
