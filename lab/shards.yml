@@ -159,5 +159,3 @@ simulator:
 # Not a shard. These run only when they are named.
 by-name:
   - Arm64Test
-  # In the core module, so run it with Maven.
-  - PlanValidatorSpeedTest

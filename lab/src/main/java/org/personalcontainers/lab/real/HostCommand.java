@@ -76,7 +76,7 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
 
   String commandLine() {
     String line = String.join(" ", arguments);
-    return line.length() <= 200 ? line : line.substring(0, 200) + "...";
+    return line.length() <= 400 ? line : line.substring(0, 400) + "...";
   }
 
   private ProcessBuilder builder() {

@@ -46,6 +46,8 @@ public final class HostPrerequisites {
         "node disks need loop devices; start this container with the host's /dev, or run: modprobe"
             + " loop");
     requireDevice("/dev/fuse", "GlusterFS mounts need FUSE; run: modprobe fuse");
+    // Container nodes cannot load modules. Without this one, stacks use dnsrr and host-mode ports.
+    HostCommand.of("sh", "-c", "modprobe -q ip_vs").run();
   }
 
   /** Installs QEMU. For another architecture, also lets the host run the image's programs. */

@@ -44,6 +44,7 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
       HostCommand.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file("key").toString())
           .runChecked();
     }
+    HostFiles.write(file("ssh_config"), sshConfig());
     // The kernel does not change after the image is built, so the journal need not be replayed.
     HostCommand.of(
             "debugfs",
@@ -127,21 +128,29 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
   }
 
   /** All commands share one connection, because an emulated key exchange takes seconds. */
+  private String sshConfig() {
+    return """
+    HostName %1$s
+    Port %2$d
+    User root
+    IdentityFile %3$s
+    BatchMode yes
+    LogLevel ERROR
+    ConnectTimeout 30
+    ServerAliveInterval 30
+    StrictHostKeyChecking no
+    UserKnownHostsFile /dev/null
+    ControlMaster auto
+    ControlPersist 10m
+    ControlPath %4$s/ssh-%1$s
+    """
+        .formatted(sshAddress(), SSH_PORT, file("key"), home.root());
+  }
+
   @Override
   public List<String> commandLine(long pid, List<String> arguments, boolean terminal) {
-    String ssh =
-        """
-        ssh -F none %s -p %d -i %s -o BatchMode=yes -o LogLevel=ERROR -o ConnectTimeout=30
-        -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o ServerAliveInterval=30
-        -o ControlMaster=auto -o ControlPersist=10m -o ControlPath=%s root@%s
-        """
-            .formatted(
-                terminal ? "-t" : "-T",
-                SSH_PORT,
-                file("key"),
-                home.root().resolve("ssh-" + sshAddress()),
-                sshAddress());
-    List<String> command = new ArrayList<>(List.of(ssh.strip().split("\\s+")));
+    List<String> command = new ArrayList<>(List.of("ssh", "-F", file("ssh_config").toString()));
+    command.addAll(List.of(terminal ? "-t" : "-T", slot.name().value()));
     command.add(
         arguments.stream()
             .map(argument -> "'" + argument.replace("'", "'\\''") + "'")

@@ -274,8 +274,11 @@ public final class RealLab implements AutoCloseable {
     }
     Parallel.forEach(stopped, node -> node.start(brickDisk));
     applyPartitions();
-    stopped.forEach(network()::applyNetemProfile);
-    return Parallel.map(stopped, RealNode::awaitBooted);
+    List<SystemState> states = Parallel.map(stopped, RealNode::awaitBooted);
+    stopped.stream()
+        .filter(node -> directory.netemProfile(node.name()).isPresent())
+        .forEach(network()::applyNetemProfile);
+    return states;
   }
 
   private void applyPartitions() {

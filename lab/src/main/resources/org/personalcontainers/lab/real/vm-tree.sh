@@ -30,6 +30,8 @@ mv "$tree"/boot/vmlinuz-* "$tree/boot/vmlinuz"
 in_tree depmod "$(ls "$tree/usr/lib/modules")"
 cd /
 rm -r "$work" "$tree/usr/sbin/policy-rc.d"
+# A tree from Debian's container image has this file, so systemd would take the VM for a container.
+rm -f "$tree/.dockerenv"
 
 echo 'SUBSYSTEM=="block", ATTR{serial}=="brick", SYMLINK+="brick"' > "$tree/etc/udev/rules.d/70-lab.rules"
 

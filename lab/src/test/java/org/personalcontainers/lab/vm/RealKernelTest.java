@@ -35,10 +35,11 @@ import org.personalcontainers.lab.real.RealNodes;
 import org.personalcontainers.lab.real.SystemState;
 
 /**
- * Tests what containers on the host's kernel cannot show. The VM is one of three managers and holds
- * a brick. The first test enables ufw, which then stays on, as does the cluster's own firewall.
+ * Tests what containers on the host's kernel cannot show. The VM is a worker that mounts the shared
+ * volume, because an emulated manager with a brick responds too slowly. The first test enables ufw,
+ * which then stays on, as does the cluster's own firewall.
  */
-@RealNodes(value = 3, vms = "pi3", plainHosts = "laptop")
+@RealNodes(value = 4, vms = "pi4", plainHosts = "laptop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealKernelTest {
@@ -56,7 +57,7 @@ class RealKernelTest {
           ports: [{target: 80, published: 8081, mode: ingress}]
           deploy:
             endpoint_mode: vip
-            placement: {constraints: [node.hostname == pi3]}
+            placement: {constraints: [node.hostname == pi4]}
             resources: {limits: {memory: 32M}}
         far:
           image: busybox:lab
@@ -84,7 +85,7 @@ class RealKernelTest {
           stop_grace_period: 40s
           volumes: [/opt/docker/writer:/data]
           deploy:
-            placement: {constraints: [node.hostname == pi3]}
+            placement: {constraints: [node.hostname == pi4]}
       """;
 
   private RealLab lab;
@@ -95,7 +96,7 @@ class RealKernelTest {
   @BeforeAll
   void bootstrap(RealLab newLab) {
     lab = newLab;
-    vm = lab.node("pi3");
+    vm = lab.node("pi4");
     laptop = lab.node("laptop");
     Parallel.forEach(List.of(lab.node("pi1"), vm), BusyboxImage::createOn);
     cluster = CatalogueCluster.bootstrap(lab);
@@ -110,18 +111,17 @@ class RealKernelTest {
   @Test
   @Order(1)
   void letsContainersReachTheirNodeWithDocumentedUfwRules() {
-    String fetch = "nc -z -w5 " + vm.address() + " ";
-    String inContainer = "docker exec " + container("mesh_near") + " busybox ";
+    String connect =
+        "docker exec %s busybox nc -w20 %s 7671".formatted(container("mesh_near"), vm.address());
     vm.shell("ufw allow from " + lan() + " && ufw --force enable");
 
-    assertFalse(vm.run((inContainer + fetch + 7671).split(" ")).ok());
+    String error = vm.run(connect.split(" ")).err();
+    assertTrue(error.contains("timed out"), error);
     assertTrue(doctor().contains("ufw blocks"), this::doctor);
 
     runDocumentedUfwRules("docs/guides/install.md");
 
-    for (int port : List.of(7670, 7671)) {
-      vm.shell(inContainer + fetch + port);
-    }
+    vm.shell(connect);
     assertFalse(doctor().contains("ufw blocks"), this::doctor);
   }
 
@@ -146,7 +146,7 @@ class RealKernelTest {
   @Order(3)
   void routesPublishedPortsToTasksOnBothNodes() {
     awaitRoutingMesh();
-    assertFalse(laptop.run("nc", "-z", "-w5", vm.address(), "2377").ok(), "our firewall is on");
+    assertFalse(laptop.run("nc", "-z", "-w5", vm.address(), "7946").ok(), "our firewall is on");
   }
 
   @Test
@@ -197,7 +197,7 @@ class RealKernelTest {
     cluster.deploy(
         "wireguard",
         "WIREGUARD_VERSION=1.0.20210914",
-        "WIREGUARD_NODE=pi3",
+        "WIREGUARD_NODE=pi4",
         "WIREGUARD_ENDPOINT=" + vm.address());
     runDocumentedUfwRules("stacks/wireguard/README.md");
     assertTrue(vm.output("ip", "link", "show", "type", "wireguard").contains("pc-wg0"));
