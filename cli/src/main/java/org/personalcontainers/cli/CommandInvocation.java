@@ -31,6 +31,8 @@ record CommandInvocation(String path, CliCommand command) {
     }
     // Validates the output format before the command changes anything.
     OutputFormat.of(args);
+    // Fixes the factor before the command waits for input or a download.
+    console.environment().timeoutFactor();
     return command.run(args, console);
   }
 

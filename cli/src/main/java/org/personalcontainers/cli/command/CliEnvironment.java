@@ -48,7 +48,7 @@ public interface CliEnvironment {
 
   /** The environment of the running process. */
   final class SystemEnvironment implements CliEnvironment {
-    /** Several times what pcctl needs to prepare its first request on ordinary hardware. */
+    /** Several times what pcctl needs to parse its arguments on ordinary hardware. */
     private static final long NORMAL_START_NANOS = 500_000_000;
 
     private static final int MAX_TIMEOUT_FACTOR = 8;
@@ -58,7 +58,10 @@ public interface CliEnvironment {
 
     private SystemEnvironment() {}
 
-    /** A machine on which pcctl starts slowly also has a slow agent and a slow manager. */
+    /**
+     * The first call measures the start of pcctl. A machine on which that is slow also has a slow
+     * agent and a slow manager.
+     */
     @Override
     public synchronized int timeoutFactor() {
       if (timeoutFactor == 0) {
