@@ -36,11 +36,12 @@ record KernelModules(NodeFileSystem files) {
     if (files.exists("/proc/net/ip_vs")) {
       return Optional.of(true);
     }
-    // Only a kernel that can load modules has /proc/modules.
+    // Only a kernel that can load modules has /proc/modules. A container, such as LXC, cannot.
+    boolean loadsModules = files.exists("/proc/modules") && !files.exists("/run/systemd/container");
     return missing(List.of("ip_vs"))
         .ifKnown()
         .map(SortedSet::isEmpty)
-        .or(() -> files.exists("/proc/modules") ? Optional.empty() : Optional.of(false));
+        .or(() -> loadsModules ? Optional.empty() : Optional.of(false));
   }
 
   private String readList(String directory, String list) throws IOException {

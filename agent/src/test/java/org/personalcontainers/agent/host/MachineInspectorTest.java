@@ -104,6 +104,8 @@ class MachineInspectorTest {
     assertEquals(Optional.of(false), inspect().ipvs(), "a kernel without module support");
     write("proc/modules", "");
     assertEquals(Optional.empty(), inspect().ipvs(), "the list of modules is missing");
+    write("run/systemd/container", "lxc\n");
+    assertEquals(Optional.of(false), inspect().ipvs(), "a container has no modules");
     write(MODULES + "modules.dep", "kernel/drivers/net/vxlan/vxlan.ko.xz:\n");
     assertEquals(Optional.of(false), inspect().ipvs());
     write(MODULES + "modules.dep", "kernel/net/netfilter/ipvs/ip_vs.ko.xz:\n");

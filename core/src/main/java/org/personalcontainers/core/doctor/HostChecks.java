@@ -247,12 +247,14 @@ public record HostChecks(
     if (DOCKER_PROBLEMS.containsKey(number)) {
       return check.warning("Docker " + number + " " + DOCKER_PROBLEMS.get(number) + ".", upgrade);
     }
-    return LOSES_SERVICE_NAMES.matcher(number).matches()
+    boolean severalNodes =
+        status.host().ifKnown().filter(host -> host.hosts().size() > 1).isPresent();
+    return severalNodes && LOSES_SERVICE_NAMES.matcher(number).matches()
         ? check.warning(
             "Docker "
                 + number
                 + " can stop resolving service names after another node was briefly unreachable.",
-            "If the cluster has several nodes, upgrade the package docker.io or docker-ce to 29.8 or newer.\n"
+            "Upgrade to Docker 29.8 or newer. If your distribution does not have it, install docker-ce.\n"
                 + "To restore the names of a stack, run: pcctl stack restart STACK")
         : check.passed("Docker " + number + " is supported.");
   }

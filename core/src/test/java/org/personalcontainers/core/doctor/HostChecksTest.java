@@ -148,16 +148,23 @@ class HostChecksTest {
   @CsvSource({
     "20.10.24+dfsg1, 11.1, FAILED docker-version",
     "28.2.2, 11.1, WARNING docker-version",
-    "29.0.0, 11.1, WARNING docker-version",
-    "29.7.2, 11.1, WARNING docker-version",
-    "29.8.0, 11.0, WARNING gluster-version",
-    "29.10.1, 11.0, WARNING gluster-version",
+    "29.7.2, 11.0, WARNING gluster-version",
     "28.5.2, 11.0, WARNING gluster-version"
   })
   void reportsVersionWithKnownProblem(String docker, String glusterVersion, String problem) {
     status.engineVersion(Optional.of(docker));
     gluster = glusterVersion;
     assertProblems(problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"29.0.0, 1", "29.7.2, 1", "29.8.0, 0", "29.10.1, 0"})
+  void warnsAboutLostServiceNamesWithSeveralNodes(String docker, int warnings) {
+    Map<NodeName, IpAddress> hosts =
+        Map.of(PI1, new IpAddress("192.0.2.11"), new NodeName("pi2"), new IpAddress("192.0.2.12"));
+    status.host(Fact.known(HostStatus.builder().hosts(new TreeMap<>(hosts)).build()));
+    status.engineVersion(Optional.of(docker));
+    assertEquals(warnings, problems().size(), problems()::toString);
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
@@ -26,6 +27,7 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.IpvsFallback;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -111,6 +113,13 @@ public record DeployRequestParser(
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
         new FixedAddressCheck(spec, placement.input()).validate(request.text(), file);
         IpvsFallback.Result routed = withIpvsFallback(file);
+        RenderedServices services = new RenderedServices(routed.file());
+        for (ServiceName service : file.services().keySet()) {
+          if (!new RenderedServices(file).hasHostPort(service)) {
+            ServiceOverrider.requireNodeForEachReplica(
+                services, service, services.replicas(service).orElse(1), spec);
+          }
+        }
         VolumePlacement.Placed placed = placement.place(name, routed.file());
         StackEdit.Input input =
             edit.map(base -> base.withFiles(request, placed.file()))

@@ -12,6 +12,7 @@ import org.personalcontainers.core.api.ScaleStackRequest;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
@@ -86,6 +87,20 @@ public record ServiceOverrider(ApiContext context, StackName name) {
           "cannot scale service \"%s\" because its mode is %s"
               .formatted(service, services.mode(service)),
           "change deploy.mode or deploy.placement in the compose file, and deploy it again");
+    }
+    requireNodeForEachReplica(services, service, count, context.state().spec());
+  }
+
+  /** Refuses replicas that would stay pending, because all nodes already use their port. */
+  static void requireNodeForEachReplica(
+      RenderedServices services, ServiceName service, int replicas, ClusterSpec spec) {
+    int nodes = spec.nodes().size();
+    if (replicas > nodes && services.hasHostPort(service)) {
+      throw ApiException.unprocessable(
+          "service \"%s\" cannot run %d replicas: it publishes a port in host mode, so each node can run only one"
+              .formatted(service, replicas),
+          "set the replicas to %d, or remove the port and reach the service through the ingress; if a node lacks IPVS, all ports are published in host mode"
+              .formatted(nodes));
     }
   }
 

@@ -104,13 +104,25 @@ class IpvsFallbackTest {
   void stopsOldTaskFirstAndWarnsAboutReplicas() throws InterruptedException {
     observeIpvsOnPi3(Optional.of(false));
     String notices =
-        deploy(PORT + ", deploy: {replicas: 4, update_config: {order: start-first}}")
+        deploy(PORT + ", deploy: {replicas: 3, update_config: {order: start-first}}")
             .notices()
             .toString();
 
     assertEquals("stop-first", setting("update_config", "order"));
-    assertTrue(notices.contains("each of its 4 replicas needs its own node"), notices);
+    assertTrue(notices.contains("each of its 3 replicas needs its own node"), notices);
     assertTrue(notices.contains("uses stop-first"), notices);
+  }
+
+  @Test
+  void refusesMoreReplicasThanNodesForPublishedPort() throws InterruptedException {
+    observeIpvsOnPi3(Optional.of(false));
+    String text = "services: {web: {image: 'web:1', %s, deploy: {replicas: 4}}}".formatted(PORT);
+
+    ServerResponse response = stacks.deploy("shop", text, Map.of());
+
+    String error = new String(response.body(), StandardCharsets.UTF_8);
+    assertTrue(error.contains("cannot run 4 replicas"), error);
+    assertEquals(422, response.status());
   }
 
   @ParameterizedTest
@@ -119,6 +131,7 @@ class IpvsFallbackTest {
         PORT + ", deploy: {endpoint_mode: vip}",
         "ports: ['81:81', {target: 80, published: 8080, mode: ingress}]",
         "ports: ['10000-20000:10000-20000/udp']",
+        PORT + ", volumes: ['/srv/data:/data'], deploy: {replicas: 2}",
         PORT + ", volumes: ['data:/data'], deploy: {replicas: 2}"
       })
   void warnsAboutServiceThatKeepsItsVirtualIp(String settings) throws InterruptedException {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.ServicePort.Mode;
@@ -107,9 +108,16 @@ public final class IpvsFallback {
     if (service.resources().ports().stream().mapToLong(IpvsFallback::count).sum() > MAX_PORTS) {
       return Optional.of("it publishes more than " + MAX_PORTS + " ports");
     }
-    // Host ports would move the replicas to different nodes, each with its own volume.
-    return replicas(name) > 1 && new RenderedServices(file).hasNamedVolume(name)
-        ? Optional.of("its replicas share a named volume and a published port")
+    // Host ports would move the replicas to different nodes, where they could find different data.
+    boolean hasData =
+        new RenderedServices(file).hasNamedVolume(name)
+            || service.resources().mounts().stream()
+                .anyMatch(
+                    mount ->
+                        mount instanceof ServiceMount.HostBind
+                            || mount instanceof ServiceMount.LocalBind);
+    return replicas(name) > 1 && hasData
+        ? Optional.of("its replicas share a mount and a published port")
         : Optional.empty();
   }
 

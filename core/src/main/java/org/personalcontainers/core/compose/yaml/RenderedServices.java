@@ -17,6 +17,7 @@ import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
+import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.tree.KeyPath;
@@ -110,6 +111,13 @@ public record RenderedServices(ComposeFile file) {
                       default -> 1;
                     })
         .sum();
+  }
+
+  /** Returns whether a node can run only one task of the service, because of a fixed port. */
+  public boolean hasHostPort(ServiceName service) {
+    return Stream.ofNullable(file.services().get(service))
+        .flatMap(found -> found.resources().ports().stream())
+        .anyMatch(port -> port.mode() == ServicePort.Mode.HOST && port.published().isPresent());
   }
 
   public boolean hasNamedVolume(ServiceName service) {
