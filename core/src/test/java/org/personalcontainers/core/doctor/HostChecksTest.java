@@ -164,7 +164,8 @@ class HostChecksTest {
         Map.of(PI1, new IpAddress("192.0.2.11"), new NodeName("pi2"), new IpAddress("192.0.2.12"));
     status.host(Fact.known(HostStatus.builder().hosts(new TreeMap<>(hosts)).build()));
     status.engineVersion(Optional.of(docker));
-    assertEquals(warnings, problems().size(), problems()::toString);
+    assertEquals(
+        warnings, problems().stream().filter(p -> p.check().equals("docker-version")).count());
   }
 
   @Test

@@ -98,6 +98,7 @@ public final class RealNode {
   }
 
   /** Runs a command on the user's terminal and returns its exit code. */
+  @SuppressWarnings("SystemConsoleNull") // Java 25 returns null if there is no terminal.
   public int runInteractive(List<String> arguments) {
     return command(arguments, System.console() != null).runInteractive();
   }
