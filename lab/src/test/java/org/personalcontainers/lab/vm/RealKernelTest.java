@@ -69,7 +69,7 @@ class RealKernelTest {
             placement: {constraints: [node.hostname == pi1]}
       """;
 
-  /** Logs the name of each file once it is synced. Writes one more file late in its shutdown. */
+  /** Logs the name of each file once it is synced, or the error. Writes until it is killed. */
   private static final String WRITER =
       """
       services:
@@ -79,10 +79,13 @@ class RealKernelTest {
             - sh
             - -c
             - |
-              put() { echo $$1 | dd of=/data/$$1 conv=fsync 2> /dev/null && echo $$1; }
-              trap 'sleep 5; put stopped-$$(hostname); exit' TERM
-              while :; do put $$(hostname)-$$((n += 1)); sleep 1; done
-          stop_grace_period: 40s
+              prefix=$$(hostname)
+              trap 'prefix=stopping-$$prefix' TERM
+              while :; do
+                file=$$prefix-$$((n += 1))
+                echo $$file | dd of=/data/$$file conv=fsync status=none 2>&1 && echo $$file
+                sleep 1
+              done
           volumes: [/opt/docker/writer:/data]
           deploy:
             placement: {constraints: [node.hostname == pi4]}
@@ -228,12 +231,15 @@ class RealKernelTest {
   @Order(7)
   void stopsContainersBeforeSharedVolumeAtReboot() {
     String writer = startWriter();
-    List<String> acknowledged = awaitWrites(writer);
+    awaitWrites(writer);
 
     assertEquals(SystemState.RUNNING, vm.reboot());
 
-    assertRecovered(writer, acknowledged);
-    assertStored(List.of("stopped-" + writer));
+    List<String> log = vm.output("docker", "logs", writer).lines().toList();
+    System.out.println(log);
+    assertTrue(log.getLast().startsWith("stopping-"), log::toString);
+    assertTrue(log.stream().allMatch(line -> line.matches("[a-z0-9-]+")), log::toString);
+    assertRecovered(writer, log);
   }
 
   @Test
