@@ -174,14 +174,7 @@ export function Notice({ tone, title, children }: { tone: Tone; title: Children;
   );
 }
 
-/** Shows a remedy, with the commands in it as code. */
-export const Remedy = ({ text }: { text: string }) => (
-  <p class="prose">
-    {sentence(printable(text))
-      .split(/(?<=[Rr]un(?: on [^:]+)?: )(.+?)(?=\. [A-Z]|$)/m)
-      .map((part, index) => (index % 2 ? <code>{part}</code> : part))}
-  </p>
-);
+export const Remedy = ({ text }: { text: string }) => <p class="prose">{sentence(printable(text))}</p>;
 
 export function ErrorNotice({ error }: { error?: Error }) {
   if (!error) return null;

@@ -90,7 +90,7 @@ export function Operation({ operation }: { operation: Schemas["OperationList.Ite
         value={progress?.total ? percent(progress.done, progress.total) : undefined}
       />
       <small>
-        Operation {id} by {operation.requestedBy}: {progress?.phase ?? waiting[0]?.text ?? "starting"}
+        Operation {id} by {operation.requestedBy}: {progress?.phase ?? waiting[0]?.message ?? "starting"}
       </small>
     </div>
   );
@@ -164,13 +164,12 @@ function JoinRequest({
   );
 }
 
-/** The approvals, join requests and manual actions that wait for the user. */
+/** The approvals and join requests that wait for the user. */
 export function PendingDecisions() {
   const approvals = useQuery(() => data(api.GET("/v1/approvals")), refresh.onStatus).value?.approvals ?? [];
   const joining = useQuery(() => data(api.GET("/v1/nodes")), refresh.onStatus).value?.pending ?? [];
   const pending = approvals.filter(({ state }) => state === "pending");
-  const manual = status.value!.waiting.filter(({ kind }) => kind === "manual-action");
-  if (!pending.length && !joining.length && !manual.length) return null;
+  if (!pending.length && !joining.length) return null;
   return (
     <Card title={hasRole("admin") ? "Waiting for you" : "Waiting for an admin"}>
       <ul class="items">
@@ -179,14 +178,6 @@ export function PendingDecisions() {
         ))}
         {joining.map((node) => (
           <JoinRequest node={node} />
-        ))}
-        {manual.map(({ subject, text }) => (
-          <li>
-            <div class="grow column tight">
-              <strong>{sentence(printable(subject))}</strong>
-              <Remedy text={text} />
-            </div>
-          </li>
         ))}
       </ul>
     </Card>

@@ -2,7 +2,7 @@ import { hasRole, type Schemas } from "../api/client";
 import { stacks } from "../api/live";
 import { percent, printable, sentence, withoutDigest } from "../format";
 import type { Action } from "./actions";
-import { AppLinks, Copyable, Diff, Meter, Notice, State, Table } from "./basics";
+import { AppLinks, Copyable, Diff, Meter, Notice, Remedy, State, Table } from "./basics";
 import type { Values } from "./fields";
 
 type StackResult = Schemas["DeployStackResult"];
@@ -22,8 +22,10 @@ export function SpecPlan({ result: { outcome, diff, plan } }: { result: SpecResu
         }}
         empty={<p class="muted">No step is needed on the nodes.</p>}
       />
-      {plan.waiting.map((wait) => (
-        <Notice tone="info" title={sentence(printable(wait.text))} />
+      {plan.waiting.map(({ message, remedy }) => (
+        <Notice tone="info" title={sentence(printable(message))}>
+          {remedy && <Remedy text={remedy} />}
+        </Notice>
       ))}
     </>
   );

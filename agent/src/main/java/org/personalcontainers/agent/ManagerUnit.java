@@ -119,11 +119,11 @@ final class ManagerUnit implements RequestHandler {
         && state.contains("not-found");
   }
 
-  /** The message does not say "this node", because it is also shown on other nodes. */
+  /** The leader shows the message in a finding, which names the node and has its own remedy. */
   private static ApiError failed(String subcommand, String cause) {
     return ApiError.of(
         ErrorCode.UNAVAILABLE,
         "systemd failed to %s %s: %s".formatted(subcommand, PACKAGE, cause),
-        "for details, run: journalctl -u " + PACKAGE);
+        "");
   }
 }

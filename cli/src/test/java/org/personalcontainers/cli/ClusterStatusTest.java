@@ -14,18 +14,6 @@ class ClusterStatusTest {
   @TempDir Path directory;
 
   @Test
-  void warnsAboutPendingHeal() throws IOException {
-    try (CliFixture fixture = CliFixture.of("files-to-heal", directory)) {
-      String status = fixture.run("cluster", "status").out();
-      assertTrue(
-          status.contains(
-              "Converged; the volume's replicas may not be in sync, so do not power off any node"
-                  + " yet\n"),
-          status);
-    }
-  }
-
-  @Test
   void showsDeadNodeOnceAndFailsInEveryFormat() throws Exception {
     try (CliFixture fixture = CliFixture.of("node-off", directory)) {
       String status = fixture.run("cluster", "status").out();

@@ -31,6 +31,7 @@ import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -195,7 +196,11 @@ final class OperationCommandsTest {
   private Plan planStart() {
     PlanningInput input = cluster.lastPass().orElseThrow().input();
     PlanBuilder builder = new PlanBuilder(input);
-    OperationSteps.start(input, builder, "volume docker", new OperationTask.DeleteVolume(DOCKER));
+    OperationSteps.start(
+        input,
+        builder,
+        PlanSubject.Kind.VOLUME.named(DOCKER),
+        new OperationTask.DeleteVolume(DOCKER));
     return builder.build();
   }
 

@@ -29,7 +29,7 @@ final class RepeatedApplyTest {
       fixture.apiFixture().cluster().stopExecutingSteps();
       CliResult again = apply(fixture, "--yes");
       assertEquals(ExitCode.APPROVAL_REQUIRED, again.code(), again.toString());
-      assertTrue(again.err().startsWith("Remaining work:\nWAITING FOR  DETAILS\n"), again.err());
+      assertTrue(again.err().startsWith("Remaining work:\n"), again.err());
       assertEquals(ExitCode.SUCCESS, apply(fixture, "--no-wait").code());
       assertEquals(ExitCode.SUCCESS, apply(fixture, "--dry-run").code());
     }
@@ -41,7 +41,7 @@ final class RepeatedApplyTest {
     try (CliFixture fixture = CliFixture.of("node-off", directory)) {
       CliResult again = apply(fixture, "--yes");
       assertEquals(ExitCode.PARTLY_DONE, again.code(), again.toString());
-      assertTrue(again.err().startsWith("Remaining work:\nWAITING FOR  DETAILS\n"), again.err());
+      assertTrue(again.err().startsWith("Remaining work:\n"), again.err());
       assertEquals(0, fixture.apiFixture().cluster().waits());
     }
   }

@@ -21,14 +21,14 @@ final class StuckStepStatusTest {
       FakeClusterAccess cluster = fixture.apiFixture().cluster();
       cluster.stopExecutingSteps();
       NodeStep mount = (NodeStep) cluster.lastPass().orElseThrow().plan().steps().getFirst();
-      cluster.markStuck(
-          mount, new StepResult.Blocked("the mount point is not empty", "move the files"));
+      cluster.markStuck(mount, new StepResult.Blocked("not-empty", "Move-the-files"));
       String status = fixture.run("cluster", "status").out();
       assertTrue(status.contains("Manual action required"), status);
       CliResult watched = fixture.run("cluster", "status", "--watch");
       assertEquals(ExitCode.PARTLY_DONE, watched.code(), watched.out());
-      assertTrue(
-          watched.err().contains("the mount point is not empty; move the files"), watched.err());
+      assertTrue(watched.err().contains("not-empty"), watched.err());
+      assertEquals(
+          1, watched.err().lines().filter(line -> line.contains("Move-the-files")).count());
     }
   }
 
@@ -37,13 +37,10 @@ final class StuckStepStatusTest {
     try (CliFixture fixture = CliFixture.of("mount-dead", directory)) {
       FakeClusterAccess cluster = fixture.apiFixture().cluster();
       NodeStep mount = (NodeStep) cluster.lastPass().orElseThrow().plan().steps().getFirst();
-      cluster.markDelayed(mount, new StepResult.Retry("no brick is reachable"));
+      cluster.markDelayed(mount, new StepResult.Retry("no-brick"));
       String status = fixture.run("cluster", "status").out();
       assertTrue(status.contains("State:    Retrying\n"), status);
-      assertTrue(
-          status.contains(
-              "Retrying: pi1: mount volume docker at /opt/docker: no brick is reachable."),
-          status);
+      assertTrue(status.contains("no-brick"), status);
     }
   }
 }

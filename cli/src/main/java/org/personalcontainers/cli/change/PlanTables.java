@@ -33,19 +33,13 @@ public final class PlanTables {
           List.of(
               String.valueOf(step.pass()),
               node(step.node()),
-              text(step) + impactNote(step.impact())));
+              step.text() + impactNote(step.impact())));
     }
     return new TextTable(rows);
   }
 
   private static String node(Optional<NodeName> node) {
     return node.map(NodeName::value).orElse("cluster");
-  }
-
-  /** Returns the step description without the node prefix, because the node has its own column. */
-  static String text(PlanResponse.Step step) {
-    String prefix = node(step.node()) + ": ";
-    return step.text().startsWith(prefix) ? step.text().substring(prefix.length()) : step.text();
   }
 
   private static String impactNote(Impact impact) {
@@ -74,7 +68,7 @@ public final class PlanTables {
       case SAFETY -> "safety";
       case APPROVAL, OPTIONAL_APPROVAL -> "approval";
       case MANUAL_ACTION -> "operator";
-      case RETRY -> "retry";
+
       case UNMANAGED -> "nothing";
     };
   }

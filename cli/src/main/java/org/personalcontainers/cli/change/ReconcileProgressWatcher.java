@@ -161,7 +161,8 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
         && status.operations().isPresent()
         && status.runningOperations().stream().allMatch(item -> item.revision() < revision)
         && status.next().isEmpty()
-        && status.nodes().stream().allMatch(node -> node.activities().isEmpty())
+        && status.nodes().stream()
+            .allMatch(node -> node.activities().isEmpty() && node.note().isEmpty())
         && status.waiting().stream()
             .allMatch(
                 wait ->

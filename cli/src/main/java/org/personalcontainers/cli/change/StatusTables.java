@@ -19,8 +19,9 @@ import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.health.Severity;
 
 /** Formats the cluster status as tables and as progress lines. */
 public final class StatusTables {
@@ -57,16 +58,8 @@ public final class StatusTables {
         .filter(_ -> status.health().health() == HealthState.HEALTHY)
         .filter(wait -> wait.kind() != PlanResponse.Kind.UNMANAGED)
         .filter(wait -> wait.kind() != PlanResponse.Kind.OPERATION)
-        .filter(
-            wait -> status.health().findings().stream().noneMatch(advice -> covers(advice, wait)))
+        .filter(wait -> wait.kind() != PlanResponse.Kind.OPTIONAL_APPROVAL)
         .toList();
-  }
-
-  private static boolean covers(Finding advice, PlanResponse.Wait wait) {
-    return advice.subject().kind() == EventSubject.Kind.CERTIFICATE
-        && wait.subject().equals("certificates")
-        && (wait.kind() == PlanResponse.Kind.MANUAL_ACTION
-            || wait.text().contains(" " + advice.subject().name() + ":"));
   }
 
   private static boolean isNotReady(ClusterStatus.Node node, ClusterStatus status) {
@@ -102,7 +95,14 @@ public final class StatusTables {
    * watch ends early.
    */
   static List<TextTable> remaining(ClusterStatus status) {
-    return List.of(activeSteps(status), PlanTables.waiting(status.waiting()));
+    List<Finding> problems =
+        status.health().findings().stream()
+            .filter(found -> found.severity() != Severity.INFO)
+            .toList();
+    return List.of(
+        activeSteps(status),
+        PlanTables.waiting(waitingWithoutFinding(status)),
+        FindingLines.table(HealthReport.of(status.health().time(), problems)));
   }
 
   private static TextTable activeSteps(ClusterStatus status) {
@@ -114,7 +114,7 @@ public final class StatusTables {
     }
     status.next().stream()
         .filter(step -> step.node().isEmpty())
-        .forEach(step -> rows.add(List.of("cluster", "next: " + PlanTables.text(step))));
+        .forEach(step -> rows.add(List.of("cluster", "next: " + step.text())));
     if (!rows.isEmpty()) {
       rows.addFirst(List.of("NODE", "STEP"));
     }
@@ -186,9 +186,12 @@ public final class StatusTables {
    * A heal does not block convergence, but a brick with missing files is not a reliable replica.
    */
   private static boolean isHealing(ClusterStatus status) {
-    return status.waiting().stream()
+    return status.health().findings().stream()
+        .filter(finding -> finding.subject().kind() == EventSubject.Kind.VOLUME)
         .anyMatch(
-            wait -> wait.kind() == PlanResponse.Kind.RETRY && wait.subject().startsWith("volume "));
+            finding ->
+                finding.severity() != Severity.INFO
+                    || finding.code() == FindingCode.HEALTH_UNKNOWN);
   }
 
   /** Returns true if no step is running or due, so all remaining work consists of retries. */
@@ -239,7 +242,7 @@ public final class StatusTables {
       return node.activities().stream()
           .map(
               job ->
-                  text(node.name(), job.text())
+                  job.text()
                       + " ("
                       + HumanDurations.format(Duration.ofSeconds(job.runningSeconds()))
                       + ")")
@@ -257,11 +260,6 @@ public final class StatusTables {
   /** The progress display relies on the number of lines. */
   private static String onOneLine(String text) {
     return String.join(" ", text.lines().map(String::strip).toList());
-  }
-
-  private static String text(NodeName node, String text) {
-    String prefix = node + ": ";
-    return text.startsWith(prefix) ? text.substring(prefix.length()) : text;
   }
 
   /**
@@ -306,10 +304,10 @@ public final class StatusTables {
    * cluster is reconciling, because they may be starting.
    */
   private static Stream<String> blockingManagers(ClusterStatus status) {
-    return status.waiting().stream()
+    return status.health().findings().stream()
         .filter(_ -> status.state() == ClusterStatus.State.BLOCKED)
-        .filter(wait -> wait.kind() == PlanResponse.Kind.NODE && wait.subject().equals("managers"))
-        .map(wait -> onOneLine(wait.text()));
+        .filter(finding -> finding.code() == FindingCode.MANAGER_UNREACHABLE)
+        .map(finding -> onOneLine(finding.message()));
   }
 
   /** A step that is about to start is printed like a running one. */
@@ -318,7 +316,6 @@ public final class StatusTables {
         Stream.concat(
                 node.activities().stream().map(ClusterStatus.Activity::text),
                 next(status, node).map(PlanResponse.Step::text))
-            .map(text -> text(node.name(), text))
             .distinct()
             .toList();
     boolean healthy =
@@ -334,7 +331,7 @@ public final class StatusTables {
     }
     return next(status, node)
         .map(PlanResponse.Step::text)
-        .map(text -> "next: " + text(node.name(), text))
+        .map("next: "::concat)
         .findFirst()
         .orElseGet(() -> state(node));
   }

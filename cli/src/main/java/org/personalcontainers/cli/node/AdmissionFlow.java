@@ -19,9 +19,10 @@ import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeList;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.json.JsonCodec;
 import picocli.CommandLine.ParseResult;
 
@@ -82,12 +83,15 @@ record AdmissionFlow(
     }
   }
 
-  /** The plan has this advice from the third node on. */
+  /** The health checks give this advice from the third node on. */
   private static ExitCode offerReplication(ApiClient client, CliConsole console) {
-    UnreachableRetry.call(console, () -> client.send(ApiEndpoints.GET_STATUS)).waiting().stream()
-        .map(PlanResponse.Wait::text)
-        .filter(text -> text.contains("pcctl volume replicate"))
-        .forEach(console::warn);
+    ClusterStatus status =
+        UnreachableRetry.call(console, () -> client.send(ApiEndpoints.GET_STATUS));
+    status.health().findings().stream()
+        .filter(
+            finding ->
+                finding.code() == FindingCode.VOLUME_NOT_REPLICATED && status.nodes().size() >= 3)
+        .forEach(finding -> console.warn(finding.message() + "\n" + finding.remedy()));
     return ExitCode.SUCCESS;
   }
 

@@ -2,6 +2,7 @@ package org.personalcontainers.cli.operation;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.personalcontainers.cli.change.ApprovalPrompt;
 import org.personalcontainers.cli.change.InterruptNotice;
@@ -37,9 +38,9 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
     return report(follow(id));
   }
 
-  /** Like {@link #watch}, but grants the approval for what the user has already confirmed. */
-  public ExitCode watchConfirmed(OperationId id, String consequence) {
-    return report(follow(id, approval -> approval.text().endsWith(consequence)));
+  /** Like {@link #watch}, for an operation that the user has already confirmed as a whole. */
+  public ExitCode watchConfirmed(OperationId id) {
+    return report(follow(id, approval -> approval.operation().equals(Optional.of(id))));
   }
 
   private ExitCode report(OperationList.Item last) {

@@ -67,8 +67,12 @@ final class VolumeRemoveCommand implements CliCommand {
       if (ConfirmationPrompt.confirm(question, args, console) != ConfirmationPrompt.Choice.YES) {
         return ExitCode.FAILURE;
       }
-      return new OperationWatcher(client, args, console)
-          .watchConfirmed(client.send(call).operation().id(), preview.consequence());
+      VolumeDeletion started = client.send(call);
+      OperationWatcher watcher = new OperationWatcher(client, args, console);
+      // The confirmation covers only the directories that the user has seen.
+      return started.directories().equals(preview.directories())
+          ? watcher.watchConfirmed(started.operation().id())
+          : watcher.watch(started.operation().id());
     }
   }
 

@@ -10,7 +10,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthReport;
+import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.NodeName;
 
@@ -21,14 +25,16 @@ final class StatusTablesTest {
       "the manager on pi1 is unreachable: its disk is full";
 
   private static ClusterStatus status(ClusterStatus.State state) {
-    PlanResponse.Wait wait =
-        new PlanResponse.Wait(
-            PlanResponse.Kind.NODE,
-            "managers",
-            Optional.of(PI1),
+    Finding finding =
+        new Finding(
+            FindingCode.MANAGER_UNREACHABLE,
+            Severity.WARNING,
+            EventSubject.node(PI1),
+            Instant.EPOCH,
             MANAGER_PROBLEM,
-            Optional.empty());
-    return status(state, List.of(), List.of(wait));
+            "");
+    return status(state, List.of(), List.of())
+        .withHealth(HealthReport.of(Instant.EPOCH, List.of(finding)), List.of());
   }
 
   private static ClusterStatus status(
@@ -83,7 +89,7 @@ final class StatusTablesTest {
   /** The last running step can be slow even though nothing is waiting. */
   @Test
   void remainingWorkIncludesRunningSteps() {
-    ClusterStatus.Activity job = new ClusterStatus.Activity("pi1: install Docker", 70);
+    ClusterStatus.Activity job = new ClusterStatus.Activity("install Docker", 70);
     ClusterStatus reconciling = status(ClusterStatus.State.RECONCILING, List.of(job), List.of());
     assertEquals(
         List.of(List.of("NODE", "STEP"), List.of("pi1", "install Docker (1m10s)")),

@@ -3,6 +3,8 @@ package org.personalcontainers.core.api;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
 
@@ -15,11 +17,14 @@ public record ApprovalList(List<Approval> approvals) {
   /**
    * An approval for one step. It is valid only for that step's target and for the current revision.
    *
+   * @param operation the running operation that this approval confirms as a whole
    * @param node the node that executes the step; empty if the manager applies it to its store
    * @param affectedNodes the nodes whose data or identity the step concerns
    */
   public record Approval(
       ApprovalId id,
+      PlanSubject subject,
+      Optional<OperationId> operation,
       Optional<NodeName> node,
       List<NodeName> affectedNodes,
       String text,

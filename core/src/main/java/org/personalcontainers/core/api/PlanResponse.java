@@ -3,6 +3,7 @@ package org.personalcontainers.core.api;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
@@ -25,20 +26,34 @@ public record PlanResponse(
    *
    * @param pass the reconcile pass, counted from 1; steps of the same pass can run in parallel
    * @param node the node that executes it; empty if the manager applies it to its store
+   * @param text what it does, without the node
    */
   public record Step(int pass, Optional<NodeName> node, String text, Impact impact) {}
 
   /**
    * A difference from the spec that cannot be resolved now.
    *
+   * @param message the subject, and why it waits
+   * @param remedy what the operator can do about it
    * @param approval the id that an operator must approve to continue
    */
   public record Wait(
       Kind kind,
-      String subject,
+      PlanSubject subject,
       Optional<NodeName> node,
-      String text,
-      Optional<ApprovalId> approval) {}
+      String message,
+      Optional<String> remedy,
+      Optional<ApprovalId> approval) {
+    public Wait(
+        Kind kind, PlanSubject subject, NodeName node, String message, Optional<String> remedy) {
+      this(kind, subject, Optional.of(node), message, remedy, Optional.empty());
+    }
+
+    /** Returns the message and the remedy as one line. */
+    public String text() {
+      return message + remedy.map("; "::concat).orElse("");
+    }
+  }
 
   /** A request for a plan of the given cluster.yml, or of the current spec if it is empty. */
   public record Request(Optional<String> yaml) {}
@@ -59,8 +74,7 @@ public record PlanResponse(
     OPTIONAL_APPROVAL,
     /** A manual action by an operator. */
     MANUAL_ACTION,
-    /** An automatic retry. Nothing else depends on it. */
-    RETRY,
+
     /** Nothing: the resource is left unchanged, for example because it is not in the spec. */
     UNMANAGED
   }

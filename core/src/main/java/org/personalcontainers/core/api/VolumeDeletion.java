@@ -1,8 +1,13 @@
 package org.personalcontainers.core.api;
 
+import java.util.List;
+import org.personalcontainers.core.ledger.BrickLocation;
+
 /**
  * The operation that deletes a volume. It changes nothing until it is approved.
  *
  * @param consequence what will be lost
+ * @param directories the directories that will be deleted
  */
-public record VolumeDeletion(OperationList.Item operation, String consequence) {}
+public record VolumeDeletion(
+    OperationList.Item operation, String consequence, List<BrickLocation> directories) {}

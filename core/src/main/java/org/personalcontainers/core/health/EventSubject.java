@@ -3,6 +3,7 @@ package org.personalcontainers.core.health;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 
 /**
@@ -18,6 +19,7 @@ public record EventSubject(Kind kind, String name) {
     CLUSTER,
     NODE,
     VOLUME,
+    BRICK,
     STACK,
     SERVICE,
     ALERT,
@@ -61,6 +63,10 @@ public record EventSubject(Kind kind, String name) {
 
   public static EventSubject node(NodeName node) {
     return Kind.NODE.named(node);
+  }
+
+  public static EventSubject brick(NodeName node, HostPath path) {
+    return Kind.BRICK.named(node + ":" + path);
   }
 
   /** Returns {@code KIND/NAME}, or {@code cluster}. */

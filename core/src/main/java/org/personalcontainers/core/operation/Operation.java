@@ -2,6 +2,7 @@ package org.personalcontainers.core.operation;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.personalcontainers.core.plan.PlanSubject;
 
 /**
  * Long-running work that the planner carries out over many passes.
@@ -43,8 +44,10 @@ public record Operation(
    * Returns the subject for the plan. Waiting items and approvals with this subject are shown as
    * part of the operation.
    */
-  public String subject() {
-    return task.volume().map(volume -> "volume " + volume).orElse("operation " + id);
+  public PlanSubject subject() {
+    return task.volume()
+        .map(PlanSubject.Kind.VOLUME::named)
+        .orElse(PlanSubject.Kind.OPERATION.named(id));
   }
 
   public JobId job(String name) {

@@ -8,7 +8,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Step;
 
 /** A difference from the desired state, and the reason why no step is planned for it now. */
-public record DeferredChange(String subject, Optional<NodeName> node, Reason reason) {
+public record DeferredChange(PlanSubject subject, Optional<NodeName> node, Reason reason) {
   /** The reason for waiting. */
   public sealed interface Reason {
     /** The node is unreachable, so its state is unknown. */
@@ -45,8 +45,17 @@ public record DeferredChange(String subject, Optional<NodeName> node, Reason rea
     /** The step can destroy data and requires the operator's approval. */
     record NeedsApproval(ApprovalId approval, Step step) implements Reason {}
 
-    /** Manual action is required. */
-    record NeedsOperator(String problem, String remedy) implements Reason {}
+    /**
+     * Manual action is required.
+     *
+     * @param retry the failed or canceled operation, if the remedy is to start it again
+     */
+    record NeedsOperator(String problem, String remedy, Optional<OperationId> retry)
+        implements Reason {
+      public NeedsOperator(String problem, String remedy) {
+        this(problem, remedy, Optional.empty());
+      }
+    }
 
     /**
      * The desired state is not possible on this node, which may be intended. Nothing depends on it.

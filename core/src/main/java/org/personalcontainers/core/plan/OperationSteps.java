@@ -23,7 +23,7 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
    * remedy instead, until the spec changes or the user retries.
    */
   public static void start(
-      PlanningInput input, PlanBuilder builder, String subject, OperationTask task) {
+      PlanningInput input, PlanBuilder builder, PlanSubject subject, OperationTask task) {
     Operations operations = input.ledger().operations();
     Optional<Reason> blocker =
         operations
@@ -46,7 +46,7 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
   }
 
   /** Returns what the plan reports while the operation is awaiting a retry. */
-  public static Reason remedy(Operation last) {
+  private static Reason remedy(Operation last) {
     return new Reason.NeedsOperator(
         "operation %s (%s) %s"
             .formatted(
@@ -55,7 +55,8 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
                 last.state() == Operation.State.CANCELED
                     ? "was canceled"
                     : "failed" + last.message().map(": "::concat).orElse("")),
-        "to start it again, run: pcctl operation retry " + last.id());
+        "to start it again, run: pcctl operation retry " + last.id(),
+        Optional.of(last.id()));
   }
 
   public void add(Step step) {

@@ -54,7 +54,7 @@ public final class PlanBuilder {
   }
 
   /** Adds a step to the plan, or records why it has to wait. */
-  public void add(String subject, Step step) {
+  public void add(PlanSubject subject, Step step) {
     Optional<Reason> blocker = blocker(step);
     if (blocker.isPresent()) {
       waiting.add(new DeferredChange(subject, node(step), blocker.get()));
@@ -72,7 +72,7 @@ public final class PlanBuilder {
   }
 
   /** Adds a disruptive step unless the safety check failed. */
-  public void addGuarded(String subject, Step step, NodeOutageSafetyCheck.Result safety) {
+  public void addGuarded(PlanSubject subject, Step step, NodeOutageSafetyCheck.Result safety) {
     switch (safety) {
       case NodeOutageSafetyCheck.Result.Safe safe -> add(subject, step);
       case NodeOutageSafetyCheck.Result.Unsafe(List<String> reasons) ->
@@ -80,11 +80,11 @@ public final class PlanBuilder {
     }
   }
 
-  public void addWaiting(String subject, NodeName node, Reason reason) {
+  public void addWaiting(PlanSubject subject, NodeName node, Reason reason) {
     waiting.add(new DeferredChange(subject, Optional.of(node), reason));
   }
 
-  public void addWaiting(String subject, Reason reason) {
+  public void addWaiting(PlanSubject subject, Reason reason) {
     waiting.add(new DeferredChange(subject, Optional.empty(), reason));
   }
 

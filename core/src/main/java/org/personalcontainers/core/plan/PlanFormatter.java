@@ -1,5 +1,6 @@
 package org.personalcontainers.core.plan;
 
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.personalcontainers.core.operation.OperationProgress;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -22,16 +23,26 @@ public final class PlanFormatter {
   }
 
   public static String format(DeferredChange waiting) {
+    return message(waiting) + remedy(waiting.reason()).map("; "::concat).orElse("");
+  }
+
+  /** Returns the subject and the reason, without the remedy. */
+  public static String message(DeferredChange waiting) {
     String nodeSuffix =
         waiting
             .node()
-            .filter(node -> !waiting.subject().equals("node " + node))
+            .filter(node -> !waiting.subject().equals(PlanSubject.Kind.NODE.named(node)))
             .map(node -> " on " + node)
             .orElse("");
-    String reason = format(waiting.reason());
-    return reason.startsWith(waiting.subject() + ": ")
-        ? reason
-        : waiting.subject() + nodeSuffix + ": " + reason;
+    return waiting.subject() + nodeSuffix + ": " + format(waiting.reason());
+  }
+
+  public static Optional<String> remedy(Reason reason) {
+    return switch (reason) {
+      case Reason.NeedsOperator(_, String remedy, _) -> Optional.of(remedy);
+      case Reason.Advisory(_, String remedy) -> Optional.of("if this is not intended, " + remedy);
+      default -> Optional.empty();
+    };
   }
 
   private static String format(Reason reason) {
@@ -46,9 +57,8 @@ public final class PlanFormatter {
       case Reason.Unsafe(var reasons) -> "currently unsafe: " + String.join("; ", reasons);
       case Reason.NeedsApproval(var approval, var step) ->
           "requires approval " + approval + ": \"" + step.description() + "\"";
-      case Reason.NeedsOperator(String problem, String remedy) -> problem + "; " + remedy;
-      case Reason.Advisory(String problem, String remedy) ->
-          problem + "; if this is not intended, " + remedy;
+      case Reason.NeedsOperator(String problem, _, _) -> problem;
+      case Reason.Advisory(String problem, _) -> problem;
       case Reason.Unmanaged unmanaged -> "not in cluster.yml; left unchanged";
     };
   }

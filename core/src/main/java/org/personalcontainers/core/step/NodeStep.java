@@ -7,7 +7,7 @@ public sealed interface NodeStep extends Step permits HostStep, SwarmStep, Stora
   /** Returns the node that executes this step. */
   NodeName node();
 
-  /** Describes the step without the node name, such as "heal volume docker". */
+  @Override
   String action();
 
   @Override

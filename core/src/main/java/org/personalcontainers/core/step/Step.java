@@ -19,6 +19,11 @@ public sealed interface Step permits NodeStep, WriteLedger {
   /** Describes the step in one line, for plans, progress output and approval requests. */
   String description();
 
+  /** Describes the step without the node name, such as "heal volume docker". */
+  default String action() {
+    return description();
+  }
+
   /** Applies the effect that the nodes will report once the step is done, for previews. */
   void predict(PredictedState state);
 }

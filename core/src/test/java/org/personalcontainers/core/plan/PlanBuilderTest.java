@@ -37,7 +37,7 @@ class PlanBuilderTest {
     TreeMap<NodeName, Observation> observations = new TreeMap<>();
     observations.put(PI2, new Observation.Reachable(status(), jobs));
     PlanBuilder builder = new PlanBuilder(new PlanningInput(spec(), observations, ledger));
-    builder.add("swarm", LEAVE);
+    builder.add(PlanSubject.Kind.SWARM.unnamed(), LEAVE);
     return builder.build();
   }
 
@@ -52,7 +52,9 @@ class PlanBuilderTest {
   }
 
   private static Plan waiting(Reason reason) {
-    return new Plan(List.of(), List.of(new DeferredChange("swarm", Optional.of(PI2), reason)));
+    return new Plan(
+        List.of(),
+        List.of(new DeferredChange(PlanSubject.Kind.SWARM.unnamed(), Optional.of(PI2), reason)));
   }
 
   @Test

@@ -3,12 +3,12 @@ package org.personalcontainers.lab.sim;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.lab.sim.Deviation.Subject;
@@ -18,8 +18,6 @@ import org.personalcontainers.lab.sim.Deviation.Subject;
  * bricks explain.
  */
 record DeadNodes(Set<NodeName> nodes, Ledger ledger) {
-  private static final Pattern VOLUME = Pattern.compile("(?:.* of )?volume (\\S+)");
-
   /** Returns true if the deviation is unavoidable without the dead nodes. */
   boolean explains(Deviation deviation) {
     return !nodes.isEmpty()
@@ -58,7 +56,7 @@ record DeadNodes(Set<NodeName> nodes, Ledger ledger) {
   }
 
   private static boolean isAboutManagers(DeferredChange waiting) {
-    return waiting.subject().equals("managers");
+    return waiting.subject().kind() == PlanSubject.Kind.MANAGERS;
   }
 
   /** A dead node should be a manager, so the number of managers can be even. */
@@ -71,16 +69,11 @@ record DeadNodes(Set<NodeName> nodes, Ledger ledger) {
         .anyMatch(node -> Pattern.compile("\\b" + node + "\\b").matcher(reason).find());
   }
 
-  private boolean dependsOnDeadNode(String subject) {
-    return volume(subject).filter(this::affects).isPresent()
-        || (subject.equals("swarm") && isSwarmMissing())
-        || (subject.equals("gluster pool") && nodes.stream().anyMatch(ledger.peers()::containsKey));
-  }
-
-  /** Returns the volume that a wait's subject refers to. */
-  static Optional<VolumeName> volume(String subject) {
-    Matcher volume = VOLUME.matcher(subject);
-    return volume.matches() ? Optional.of(new VolumeName(volume.group(1))) : Optional.empty();
+  private boolean dependsOnDeadNode(PlanSubject subject) {
+    return subject.volume().filter(this::affects).isPresent()
+        || (subject.kind() == PlanSubject.Kind.SWARM && isSwarmMissing())
+        || (subject.kind() == PlanSubject.Kind.GLUSTER_POOL
+            && nodes.stream().anyMatch(ledger.peers()::containsKey));
   }
 
   private boolean isSwarmMissing() {

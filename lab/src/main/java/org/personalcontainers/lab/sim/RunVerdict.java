@@ -31,7 +31,7 @@ record RunVerdict(List<DeferredChange> waiting, DeadNodes dead) {
   /** Only the permanent failure of a node may require more from the operator than an approval. */
   private Optional<String> unexpectedAction() {
     for (DeferredChange item : waiting) {
-      if (item.reason() instanceof Reason.NeedsOperator(String problem, String remedy)
+      if (item.reason() instanceof Reason.NeedsOperator(String problem, _, _)
           && !dead.blocks(item, waiting)) {
         return Optional.of(item.subject() + ": " + problem);
       }
@@ -49,7 +49,7 @@ record RunVerdict(List<DeferredChange> waiting, DeadNodes dead) {
   private boolean lacksBricks(VolumeName volume, DeferredChange item) {
     return item.reason() instanceof Reason.NeedsOperator
         && dead.blocks(item, waiting)
-        && DeadNodes.volume(item.subject()).equals(Optional.of(volume));
+        && item.subject().volume().equals(Optional.of(volume));
   }
 
   /** Returns the waits that block convergence and are not explained by a dead node. */

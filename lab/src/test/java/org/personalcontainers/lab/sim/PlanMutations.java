@@ -11,6 +11,7 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -237,7 +238,9 @@ final class PlanMutations {
           step instanceof NodeStep nodeStep ? Optional.of(nodeStep.node()) : Optional.empty();
       waiting.add(
           new DeferredChange(
-              "everything", node, new Reason.NeedsOperator("do " + step, "run the step manually")));
+              PlanSubject.Kind.SWARM.unnamed(),
+              node,
+              new Reason.NeedsOperator("do " + step, "run the step manually")));
     }
     return new Plan(List.of(), waiting);
   }

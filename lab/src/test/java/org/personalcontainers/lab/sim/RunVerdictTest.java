@@ -17,6 +17,7 @@ import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -35,7 +36,7 @@ class RunVerdictTest {
   private static final VolumeName MEDIA = new VolumeName("media");
   private static final DeferredChange LOST =
       new DeferredChange(
-          "volume docker",
+          PlanSubject.Kind.VOLUME.named(DOCKER),
           Optional.of(PI1),
           new Reason.NeedsOperator("brick /b on pi1 is missing", "mount its disk"));
 
@@ -68,7 +69,7 @@ class RunVerdictTest {
     return new RunVerdict(waiting, new DeadNodes(Set.of(dead), ledger()));
   }
 
-  private static DeferredChange waitingOn(String subject, NodeName node) {
+  private static DeferredChange waitingOn(PlanSubject subject, NodeName node) {
     return new DeferredChange(
         subject, Optional.of(node), new Reason.Prerequisite("something else"));
   }
@@ -104,7 +105,7 @@ class RunVerdictTest {
   }
 
   private static Outcome withDeadManager(Subject.Managers managers) {
-    return verdict(List.of(waitingOn("managers", DEAD)), DEAD)
+    return verdict(List.of(waitingOn(PlanSubject.Kind.MANAGERS.unnamed(), DEAD)), DEAD)
         .evaluate(List.of(new Deviation(managers, "the managers differ")));
   }
 
@@ -112,18 +113,23 @@ class RunVerdictTest {
   void toleratesWaitsOnDeadNode() {
     DeferredChange named =
         new DeferredChange(
-            "hosts file", Optional.of(PI1), new Reason.Unknown("pi9 is unreachable"));
-    assertEquals(List.of(), verdict(List.of(waitingOn("swarm", DEAD), named), DEAD).endlessWaits());
+            PlanSubject.Kind.HOSTS_FILE.unnamed(),
+            Optional.of(PI1),
+            new Reason.Unknown("pi9 is unreachable"));
+    assertEquals(
+        List.of(),
+        verdict(List.of(waitingOn(PlanSubject.Kind.SWARM.unnamed(), DEAD), named), DEAD)
+            .endlessWaits());
   }
 
   @Test
   void doesNotTolerateUnrelatedWaits() {
     List<DeferredChange> others =
         List.of(
-            waitingOn("hosts file", PI1),
-            waitingOn("swarm", PI2),
-            waitingOn("managers", PI2),
-            waitingOn("mount of volume media", PI1));
+            waitingOn(PlanSubject.Kind.HOSTS_FILE.unnamed(), PI1),
+            waitingOn(PlanSubject.Kind.SWARM.unnamed(), PI2),
+            waitingOn(PlanSubject.Kind.MANAGERS.unnamed(), PI2),
+            waitingOn(PlanSubject.Kind.MOUNT.named(MEDIA), PI1));
     assertEquals(others, verdict(others, DEAD).endlessWaits());
     assertInstanceOf(
         Outcome.Failed.class, verdict(List.of(), DEAD).evaluate(List.of(deviation(DOCKER))));
@@ -131,7 +137,10 @@ class RunVerdictTest {
 
   @Test
   void toleratesManagerCountWaitingForDeadNode() {
-    List<DeferredChange> votes = List.of(waitingOn("managers", PI2), waitingOn("managers", DEAD));
+    List<DeferredChange> votes =
+        List.of(
+            waitingOn(PlanSubject.Kind.MANAGERS.unnamed(), PI2),
+            waitingOn(PlanSubject.Kind.MANAGERS.unnamed(), DEAD));
     assertEquals(List.of(), verdict(votes, DEAD).endlessWaits());
   }
 }

@@ -29,6 +29,7 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
@@ -117,7 +118,7 @@ record StackEndpoints(
   private static StackList.Stack withWaitReason(StackList.Stack stack, Plan plan) {
     Optional<String> reason =
         PlanView.waits(plan).stream()
-            .filter(wait -> wait.subject().equals("stack " + stack.name()))
+            .filter(wait -> wait.subject().equals(PlanSubject.Kind.STACK.named(stack.name())))
             .filter(wait -> TRANSIENT_KINDS.contains(wait.kind()))
             .map(PlanResponse.Wait::text)
             .findFirst();

@@ -18,9 +18,10 @@ import org.personalcontainers.core.api.VolumeStatusList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.plan.ApprovalIds;
-import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -130,26 +131,35 @@ record StatusEndpoints(
     return new ApprovalList(pending().map(this::approval).toList());
   }
 
-  private Stream<Reason.NeedsApproval> pending() {
+  /** A step that needs an approval. */
+  private record PendingStep(PlanSubject subject, ApprovalId approval, Step step) {}
+
+  private Stream<PendingStep> pending() {
     return context.snapshot().plan().waiting().stream()
-        .map(DeferredChange::reason)
-        .filter(Reason.NeedsApproval.class::isInstance)
-        .map(Reason.NeedsApproval.class::cast);
+        .flatMap(
+            item ->
+                item.reason() instanceof Reason.NeedsApproval(ApprovalId id, Step step)
+                    ? Stream.of(new PendingStep(item.subject(), id, step))
+                    : Stream.empty());
   }
 
-  private ApprovalList.Approval approval(Reason.NeedsApproval requested) {
+  private ApprovalList.Approval approval(PendingStep requested) {
     boolean approved = context.state().ledger().approvals().contains(requested.approval());
     return approval(requested, approved ? ApprovalList.State.APPROVED : ApprovalList.State.PENDING);
   }
 
-  private static ApprovalList.Approval approval(
-      Reason.NeedsApproval requested, ApprovalList.State state) {
+  private static ApprovalList.Approval approval(PendingStep requested, ApprovalList.State state) {
     Optional<NodeName> node =
         requested.step().target() instanceof StepTarget.OnNode(NodeName name)
             ? Optional.of(name)
             : Optional.empty();
     return new ApprovalList.Approval(
         requested.approval(),
+        requested.subject(),
+        requested.step()
+                instanceof WriteLedger(LedgerEntry.OperationApproved(OperationId operation, _))
+            ? Optional.of(operation)
+            : Optional.empty(),
         node,
         affectedNodes(requested.step()),
         requested.step().description(),
@@ -174,7 +184,7 @@ record StatusEndpoints(
   private ApprovalList.Approval approve(ApiRequest apiRequest) throws InterruptedException {
     ApprovalId id = apiRequest.path(ApiParameters.APPROVAL);
     context.lastPass();
-    Reason.NeedsApproval requested =
+    PendingStep requested =
         pending()
             .filter(waiting -> waiting.approval().equals(id))
             .findFirst()
@@ -195,7 +205,7 @@ record StatusEndpoints(
   }
 
   /** An approval is valid for one spec revision only. */
-  private static Proposal approved(ClusterState state, Reason.NeedsApproval requested) {
+  private static Proposal approved(ClusterState state, PendingStep requested) {
     ApprovalId currentId = ApprovalIds.idFor(requested.step(), state.ledger().revision());
     if (!currentId.equals(requested.approval())) {
       throw ApiException.conflict(

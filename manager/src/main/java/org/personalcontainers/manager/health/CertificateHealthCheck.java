@@ -4,18 +4,22 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.manager.certificates.AcmeOrderRecord;
 import org.personalcontainers.manager.certificates.CertificateRecord;
 import org.personalcontainers.manager.certificates.CertificateRepository;
 import org.personalcontainers.manager.certificates.CertificateSchedule;
-import org.personalcontainers.manager.certificates.CertificateWarnings;
+import org.personalcontainers.manager.certificates.RequiredCertificates;
+import org.personalcontainers.manager.stack.StackRepository;
 
 /**
  * Reports certificates that cannot be issued or renewed. A cluster without {@code ingress.email}
@@ -29,7 +33,7 @@ final class CertificateHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
     CertificateRepository repository = new CertificateRepository(input.documents());
-    CertificateWarnings.notRenewed(input.cluster(), repository)
+    notRenewed(input.cluster(), repository)
         .forEach(
             (name, certificate) ->
                 addNotRenewed(
@@ -50,6 +54,21 @@ final class CertificateHealthCheck implements HealthCheck {
             checkOrder(name, order, Optional.ofNullable(certificates.get(name)), input, findings);
           }
         });
+  }
+
+  /** Returns the certificates that running stacks use although renewal is disabled. */
+  private static SortedMap<CertificateDomain, CertificateRecord> notRenewed(
+      PlanningInput input, CertificateRepository repository) {
+    SortedMap<CertificateDomain, CertificateRecord> used = new TreeMap<>();
+    if (input.spec().ingress().email().isEmpty()) {
+      used.putAll(repository.certificates());
+    }
+    if (!used.isEmpty()) {
+      Set<CertificateDomain> names =
+          RequiredCertificates.running(input, new StackRepository(repository.documents()));
+      used.keySet().removeIf(certificate -> names.stream().noneMatch(certificate::covers));
+    }
+    return used;
   }
 
   private static void checkOrder(

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
@@ -22,14 +23,19 @@ final class FindingCollector {
   }
 
   void add(
-      FindingCode code, Severity severity, EventSubject subject, String message, String remedy) {
+      FindingCode code,
+      Severity severity,
+      EventSubject subject,
+      String message,
+      String remedy,
+      EventSubject... affected) {
     if (!has(subject, code)) {
-      findings.add(new Finding(code, severity, subject, now, message, remedy));
+      findings.add(new Finding(code, severity, subject, now, message, remedy, List.of(affected)));
     }
   }
 
   /** Adds a consequence to the message of the subject's first finding. */
-  void appendToMessage(EventSubject subject, String sentence) {
+  void appendToMessage(EventSubject subject, String sentence, EventSubject... affected) {
     findings.stream()
         .filter(finding -> finding.subject().equals(subject) && finding.severity() != Severity.INFO)
         .findFirst()
@@ -43,7 +49,8 @@ final class FindingCollector {
                         subject,
                         cause.since(),
                         cause.message() + " " + sentence,
-                        cause.remedy())));
+                        cause.remedy(),
+                        Stream.concat(cause.affected().stream(), Stream.of(affected)).toList())));
   }
 
   /** Returns whether any subject has one of these codes. */

@@ -14,6 +14,7 @@ import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.status.LeaderProblems;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.StoredDocument;
 
@@ -33,6 +34,7 @@ record HealthInput(
     PlanningInput cluster,
     Plan plan,
     ClusterStatus status,
+    LeaderProblems problems,
     SortedMap<NodeName, NodeReport> nodes,
     SortedMap<DocumentName, StoredDocument> documents,
     List<Finding> open) {

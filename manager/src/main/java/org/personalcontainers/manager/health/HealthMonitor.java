@@ -33,6 +33,7 @@ import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.InternalErrors;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.status.LeaderProblems;
 import org.personalcontainers.manager.status.StatusView;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.RaftRole;
@@ -264,6 +265,7 @@ public final class HealthMonitor implements AutoCloseable {
         snapshot.input(),
         snapshot.plan(),
         status,
+        LeaderProblems.of(snapshot.input(), cluster, self),
         poller.reports(snapshot.input()),
         cluster.documents(),
         tracker.open());

@@ -1,51 +1,74 @@
 package org.personalcontainers.manager.health;
 
-import org.personalcontainers.core.api.PlanResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.InternalIngress;
+import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.InternalIngressStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.stack.InternalIngressCheck;
-import org.personalcontainers.manager.status.InternalIngressWarnings;
+import org.personalcontainers.manager.stack.StackRepository;
 
 /** Reports an internal entry point that does not listen, and stacks that do not match it. */
 final class IngressHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    input.status().waiting().stream()
-        .filter(InternalIngressWarnings::includes)
-        .forEach(wait -> add(wait, input, findings));
-  }
-
-  private static void add(PlanResponse.Wait wait, HealthInput input, FindingCollector findings) {
-    int separator = wait.text().lastIndexOf("; ");
-    String problem = wait.text().substring(0, separator);
-    String remedy = ReconciliationHealthCheck.capitalize(wait.text().substring(separator + 2));
-    if (wait.kind() == PlanResponse.Kind.MANUAL_ACTION) {
-      String stack = wait.subject().substring("stack ".length());
-      boolean mayBePublic =
-          problem.startsWith(InternalIngressCheck.OUTDATED)
-              && input.cluster().spec().ingress().internal().isPresent();
+    Optional<InternalIngress> internal = input.cluster().spec().ingress().internal();
+    internal.ifPresent(config -> checkListeners(config, input, findings));
+    for (InternalIngressCheck.Mismatch mismatch :
+        InternalIngressCheck.mismatches(input.cluster(), new StackRepository(input.documents()))) {
       findings.add(
           FindingCode.INGRESS_MISMATCH,
           Severity.WARNING,
-          EventSubject.Kind.STACK.named(stack),
+          EventSubject.Kind.STACK.named(mismatch.stack()),
           "Stack %s does not match cluster.yml: %s.%s"
               .formatted(
-                  stack,
-                  problem,
-                  mayBePublic
-                      ? " Admin tools that belong on the internal entry point may still be public."
+                  mismatch.stack(),
+                  mismatch.problem(),
+                  mismatch.outdated() && internal.isPresent()
+                      ? " Its admin tools belong on the internal entry point, but may still be public."
                       : ""),
-          remedy);
-    } else if (wait.node().isPresent()
-        || !findings.has(FindingCode.NODE_UNREACHABLE, FindingCode.QUORUM_LOST)) {
+          ReconciliationHealthCheck.capitalize(mismatch.remedy()));
+    }
+  }
+
+  private static void checkListeners(
+      InternalIngress config, HealthInput input, FindingCollector findings) {
+    List<InternalIngressStatus> listeners = new ArrayList<>();
+    for (NodeStatus status : input.cluster().statuses().values()) {
+      Optional<InternalIngressStatus> listener =
+          status
+              .host()
+              .ifKnown()
+              .flatMap(HostStatus::internalIngress)
+              .filter(found -> found.config().equals(config));
+      listener.ifPresent(listeners::add);
+      listener
+          .flatMap(InternalIngressStatus::problem)
+          .ifPresent(
+              problem ->
+                  findings.add(
+                      FindingCode.INTERNAL_INGRESS_UNAVAILABLE,
+                      Severity.WARNING,
+                      EventSubject.node(status.node()),
+                      "The internal entry point is unavailable on %s: cannot listen on %s: %s."
+                          .formatted(status.node(), config, problem),
+                      "Free the port, or change ingress.internal.port"));
+    }
+    if (!listeners.isEmpty()
+        && listeners.stream().allMatch(InternalIngressStatus.idle(config)::equals)
+        && !findings.has(FindingCode.NODE_UNREACHABLE, FindingCode.QUORUM_LOST)) {
       findings.add(
           FindingCode.INTERNAL_INGRESS_UNAVAILABLE,
           Severity.WARNING,
-          wait.node().map(EventSubject::node).orElse(EventSubject.CLUSTER),
-          "The internal entry point is unavailable%s: %s."
-              .formatted(wait.node().map(node -> " on " + node).orElse(""), problem),
-          remedy);
+          EventSubject.CLUSTER,
+          "The internal entry point is unavailable: no reachable ingress node has the address %s."
+              .formatted(InternalIngress.format(config.addresses())),
+          "Start the VPN that provides it, or change ingress.internal.address");
     }
   }
 }

@@ -2,13 +2,12 @@ package org.personalcontainers.manager.health;
 
 import java.util.Optional;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.status.RaftMemberWarnings;
+import org.personalcontainers.manager.status.LeaderProblems.ManagerProblem;
 
 /** Reports managers that do not work although their node does, and damaged Raft logs. */
 final class ManagerHealthCheck implements HealthCheck {
@@ -16,19 +15,15 @@ final class ManagerHealthCheck implements HealthCheck {
 
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    for (PlanResponse.Wait wait : input.status().waiting()) {
-      wait.node()
-          .filter(_ -> RaftMemberWarnings.matches(wait))
-          .filter(node -> !findings.explainsOutageOf(node))
-          .filter(node -> !findings.has(EventSubject.node(node), FindingCode.DISK_FULL))
-          .ifPresent(
-              node ->
-                  reportUnreachable(
-                      node,
-                      wait.text().replaceFirst("; for details, run: .*", ""),
-                      input,
-                      findings));
-    }
+    input
+        .problems()
+        .managers()
+        .forEach(
+            (node, problem) -> {
+              if (!findings.explainsOutageOf(node)) {
+                reportUnreachable(node, problem, input, findings);
+              }
+            });
     for (ClusterStatus.Manager manager : input.status().managers()) {
       if (isLogDamaged(manager.node(), input)) {
         reportDamagedLog(manager.node(), input, findings);
@@ -37,13 +32,20 @@ final class ManagerHealthCheck implements HealthCheck {
   }
 
   private static void reportUnreachable(
-      NodeName node, String problem, HealthInput input, FindingCollector findings) {
+      NodeName node, ManagerProblem problem, HealthInput input, FindingCollector findings) {
+    String state =
+        switch (problem.kind()) {
+          case MISSING -> "does not have a copy of the cluster state yet";
+          case UNREACHABLE -> "is unreachable";
+          case STALLED -> "is the leader but cannot reconcile";
+        };
     boolean stalledLeader = input.status().leader().equals(Optional.of(node));
     findings.add(
         FindingCode.MANAGER_UNREACHABLE,
         stalledLeader ? Severity.CRITICAL : Severity.WARNING,
         EventSubject.node(node),
-        Character.toUpperCase(problem.charAt(0)) + problem.substring(1) + ".",
+        "The manager on %s %s%s."
+            .formatted(node, state, problem.reason().map(": "::concat).orElse("")),
         "Do not restart other nodes until this is fixed. To find the cause, run on %s: journalctl -u personal-containers-manager"
             .formatted(node));
   }

@@ -3,12 +3,13 @@ package org.personalcontainers.manager.health;
 import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.join.AdmissionRevocation;
+import org.personalcontainers.manager.join.RevocationList;
 
 /** Reports nodes whose agent does not respond. */
 final class NodeHealthCheck implements HealthCheck {
@@ -69,14 +70,18 @@ final class NodeHealthCheck implements HealthCheck {
             && QuorumHealthCheck.leaderOfOthers(input).equals(Optional.of(node)));
   }
 
-  /** A node that is not admitted has instructions of its own. */
+  /** A removed node that a rollback adds to the spec again sends no join request by itself. */
   private static String remedy(NodeName node, HealthInput input) {
-    return input.status().waiting().stream()
-        .filter(wait -> wait.kind() == PlanResponse.Kind.MANUAL_ACTION)
-        .filter(wait -> wait.subject().equals("node " + node))
-        .map(wait -> ReconciliationHealthCheck.capitalize(wait.text()))
-        .findFirst()
-        .orElse(
-            "Check its power and network. If it is gone for good, run: pcctl node replace " + node);
+    if (!RevocationList.of(input.documents()).keys().isEmpty()
+        && !AdmissionRevocation.isAdmitted(input.documents(), node)) {
+      return "Node "
+          + node
+          + " is in cluster.yml but not admitted: start a machine with that host name and this"
+          + " cluster's join.yml; if the machine was removed with pcctl node rm, first reinstall"
+          + " its system disk, or reset it by running there as root: docker swarm leave --force;"
+          + " systemctl stop personal-containers-agent personal-containers-manager; rm -r"
+          + " /var/lib/personal-containers; systemctl start personal-containers-agent";
+    }
+    return "Check its power and network. If it is gone for good, run: pcctl node replace " + node;
   }
 }

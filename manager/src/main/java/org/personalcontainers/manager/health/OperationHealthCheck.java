@@ -2,13 +2,13 @@ package org.personalcontainers.manager.health;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.Operations;
-import org.personalcontainers.core.plan.OperationSteps;
+import org.personalcontainers.core.plan.DeferredChange;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
 
 /**
  * Reports failed operations: as a warning while the cluster differs from the spec because of one,
@@ -32,7 +32,10 @@ final class OperationHealthCheck implements HealthCheck {
   private static void check(Operation failed, HealthInput input, FindingCollector findings) {
     boolean required =
         input.plan().waiting().stream()
-            .anyMatch(item -> item.reason().equals(OperationSteps.remedy(failed)));
+            .anyMatch(
+                item ->
+                    item.reason() instanceof Reason.NeedsOperator needs
+                        && needs.retry().equals(Optional.of(failed.id())));
     if (required
         || failed.finishedAt().filter(input.now().minus(INFO_DURATION)::isBefore).isPresent()) {
       findings.add(
@@ -43,7 +46,7 @@ final class OperationHealthCheck implements HealthCheck {
               .formatted(
                   failed.id(),
                   failed.task().description(),
-                  failed.message().orElse("unknown error").replaceFirst("\\.$", "")),
+                  failed.message().orElse("unknown error")),
           required
               ? "Fix the cause, then run: pcctl operation retry " + failed.id()
               : "Fix the cause, then start it again. For details, run: pcctl operation show "
@@ -52,8 +55,14 @@ final class OperationHealthCheck implements HealthCheck {
   }
 
   /** Returns whether the waiting item only asks for a retry that this check has reported. */
-  static boolean explains(PlanResponse.Wait wait, FindingCollector findings) {
-    String id = wait.text().replaceFirst("(?s).*pcctl operation retry ", "");
-    return findings.has(EventSubject.Kind.OPERATION.named(id), FindingCode.OPERATION_FAILED);
+  static boolean explains(DeferredChange item, FindingCollector findings) {
+    return item.reason() instanceof Reason.NeedsOperator needs
+        && needs
+            .retry()
+            .filter(
+                id ->
+                    findings.has(
+                        EventSubject.Kind.OPERATION.named(id), FindingCode.OPERATION_FAILED))
+            .isPresent();
   }
 }

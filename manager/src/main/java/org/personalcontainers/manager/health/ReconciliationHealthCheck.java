@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.health;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,10 +16,17 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.manager.status.InternalIngressWarnings;
+import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.manager.preview.PlanView;
 
 /**
  * Reports the work that the reconciler cannot do and the facts that are unknown, unless an earlier
@@ -46,7 +54,8 @@ final class ReconciliationHealthCheck implements HealthCheck {
       return;
     }
     Map<FindingKey, List<PlanResponse.Wait>> groups = new LinkedHashMap<>();
-    Stream.concat(input.status().waiting().stream(), unknownFacts(input))
+    List<PlanResponse.Wait> blocked = blocked(input, findings);
+    Stream.concat(blocked.stream(), unknownFacts(input, blocked))
         .filter(wait -> !isProgress(wait, input.status()) && !isExplained(wait, findings))
         .forEach(
             wait ->
@@ -56,6 +65,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
                     .add(wait));
     groups.forEach((key, waits) -> add(key, waits, findings));
     addMissingReports(input, findings);
+    addUnknownHealCounts(input, findings);
     input
         .nodes()
         .forEach(
@@ -65,11 +75,55 @@ final class ReconciliationHealthCheck implements HealthCheck {
             });
   }
 
+  /** Returns what the plan waits for, and the steps that make no progress. */
+  private static List<PlanResponse.Wait> blocked(HealthInput input, FindingCollector findings) {
+    List<PlanResponse.Wait> steps = new ArrayList<>();
+    input
+        .problems()
+        .stuck()
+        .forEach(
+            (step, result) ->
+                steps.add(
+                    failing(
+                        step,
+                        PlanResponse.Kind.MANUAL_ACTION,
+                        result.problem(),
+                        Optional.of(result.remedy()))));
+    input
+        .problems()
+        .delayed()
+        .forEach(
+            (step, result) ->
+                steps.add(
+                    failing(step, PlanResponse.Kind.NODE, result.problem(), Optional.empty())));
+    return Stream.concat(
+            input.plan().waiting().stream()
+                .filter(item -> !OperationHealthCheck.explains(item, findings))
+                .map(PlanView::wait),
+            steps.stream().sorted(Comparator.comparing(PlanResponse.Wait::message)))
+        .toList();
+  }
+
+  private static PlanResponse.Wait failing(
+      NodeStep step, PlanResponse.Kind kind, String problem, Optional<String> remedy) {
+    PlanSubject subject =
+        switch (step) {
+          case StorageStep.MountVolume mount -> PlanSubject.Kind.MOUNT.named(mount.volume());
+          case StorageStep.StartVolume start -> PlanSubject.Kind.VOLUME.named(start.volume());
+          case StorageStep.StartBrick start -> PlanSubject.Kind.VOLUME.named(start.volume());
+          case StorageStep.HealVolume heal -> PlanSubject.Kind.VOLUME.named(heal.volume());
+          case SwarmStep.DeployStack deploy -> PlanSubject.Kind.STACK.named(deploy.stack());
+          default -> PlanSubject.Kind.NODE.named(step.node());
+        };
+    return new PlanResponse.Wait(
+        kind, subject, step.node(), "node " + step.description() + ": " + problem, remedy);
+  }
+
   private static FindingCode code(PlanResponse.Kind kind) {
     return switch (kind) {
       case APPROVAL -> FindingCode.APPROVAL_REQUIRED;
       case MANUAL_ACTION -> FindingCode.MANUAL_ACTION_REQUIRED;
-      case NODE, DEPENDENCY, SAFETY, RETRY, OPERATION -> FindingCode.RECONCILIATION_BLOCKED;
+      case NODE, DEPENDENCY, SAFETY, OPERATION -> FindingCode.RECONCILIATION_BLOCKED;
       case UNMANAGED, OPTIONAL_APPROVAL -> FindingCode.CONFIGURATION_NOTICE;
     };
   }
@@ -79,18 +133,18 @@ final class ReconciliationHealthCheck implements HealthCheck {
   }
 
   private static EventSubject resource(PlanResponse.Wait wait) {
-    for (EventSubject.Kind kind : List.of(EventSubject.Kind.STACK, EventSubject.Kind.VOLUME)) {
-      if (wait.subject().startsWith(kind.code() + " ")) {
-        return kind.named(wait.subject().substring(kind.code().length() + 1));
-      }
-    }
-    return EventSubject.CLUSTER;
+    return switch (wait.subject().kind()) {
+      case STACK -> EventSubject.Kind.STACK.named(wait.subject().name());
+      case VOLUME -> EventSubject.Kind.VOLUME.named(wait.subject().name());
+      default -> EventSubject.CLUSTER;
+    };
   }
 
   /** Returns the first unknown fact of each node that the planner is not waiting for. */
-  private static Stream<PlanResponse.Wait> unknownFacts(HealthInput input) {
+  private static Stream<PlanResponse.Wait> unknownFacts(
+      HealthInput input, List<PlanResponse.Wait> blocked) {
     Set<NodeName> awaited =
-        input.status().waiting().stream()
+        blocked.stream()
             .filter(wait -> wait.kind() == PlanResponse.Kind.NODE)
             .flatMap(wait -> wait.node().stream())
             .collect(Collectors.toSet());
@@ -113,31 +167,30 @@ final class ReconciliationHealthCheck implements HealthCheck {
         ? Optional.of(
             new PlanResponse.Wait(
                 PlanResponse.Kind.NODE,
-                name,
-                Optional.of(status.node()),
+                PlanSubject.Kind.NODE.named(status.node()),
+                status.node(),
                 "%s on %s: unknown: %s".formatted(name, status.node(), reason),
                 Optional.empty()))
         : Optional.empty();
   }
 
-  /** Steps that wait for a running step are normal, and so are heals while files are written. */
+  /** Steps that wait for a running step are normal. */
   private static boolean isProgress(PlanResponse.Wait wait, ClusterStatus status) {
-    return (wait.kind() == PlanResponse.Kind.DEPENDENCY
-            && status.state() == ClusterStatus.State.RECONCILING)
-        || (wait.kind() == PlanResponse.Kind.RETRY && wait.subject().startsWith("volume "));
+    return wait.kind() == PlanResponse.Kind.DEPENDENCY
+        && status.state() == ClusterStatus.State.RECONCILING;
   }
 
   private static boolean isExplained(PlanResponse.Wait wait, FindingCollector findings) {
-    if (wait.subject().equals("certificates") || InternalIngressWarnings.includes(wait)) {
+    if (wait.subject().kind() == PlanSubject.Kind.CERTIFICATES
+        || wait.subject().kind() == PlanSubject.Kind.INTERNAL_INGRESS) {
       return true;
     }
     return switch (wait.kind()) {
       case OPERATION -> true;
-      case APPROVAL, OPTIONAL_APPROVAL, RETRY -> false;
+      case APPROVAL, OPTIONAL_APPROVAL -> false;
       case UNMANAGED -> findings.has(resource(wait), FindingCode.VOLUME_NOT_REPLICATED);
       case MANUAL_ACTION ->
           isNodeExplained(wait, findings)
-              || OperationHealthCheck.explains(wait, findings)
               || findings.has(
                   resource(wait), FindingCode.DEPLOYMENT_FAILED, FindingCode.BRICK_EMPTIED);
       case NODE, DEPENDENCY, SAFETY ->
@@ -153,10 +206,10 @@ final class ReconciliationHealthCheck implements HealthCheck {
 
   private static boolean isConsequenceOfComponent(
       PlanResponse.Wait wait, FindingCollector findings) {
-    if (wait.subject().equals("managers")) {
+    if (wait.subject().kind() == PlanSubject.Kind.MANAGERS) {
       return findings.has(FindingCode.MANAGER_UNREACHABLE, FindingCode.RAFT_LOG_DAMAGED);
     }
-    if (wait.subject().contains("volume ")) {
+    if (wait.subject().volume().isPresent()) {
       return findings.has(
           FindingCode.VOLUME_DEGRADED,
           FindingCode.VOLUME_UNAVAILABLE,
@@ -167,21 +220,17 @@ final class ReconciliationHealthCheck implements HealthCheck {
     return findings.has(subject(wait), FindingCode.NODE_NOT_READY, FindingCode.DEPLOYMENT_FAILED);
   }
 
-  /** The text of a waiting item has the form {@code problem; remedy}. The remedy is optional. */
   private static void add(
       FindingKey key, List<PlanResponse.Wait> waits, FindingCollector findings) {
     List<String> messages = new ArrayList<>();
     Set<String> remedies = new LinkedHashSet<>();
     for (PlanResponse.Wait wait : waits.stream().limit(MAX_ITEMS).toList()) {
-      String text =
-          String.join(" ", wait.text().lines().map(String::strip).toList())
-              .replace(
-                  "; left unchanged", "; the cluster leaves it unchanged. No action is needed.");
-      boolean hasRemedy = wait.kind() != PlanResponse.Kind.SAFETY && wait.approval().isEmpty();
-      List<String> parts = List.of(text.split("; ", hasRemedy ? 2 : 1));
-      boolean startsWithNode = wait.node().filter(node -> text.startsWith(node + ":")).isPresent();
-      messages.add(capitalize((startsWithNode ? "node " : "") + parts.getFirst()) + ".");
-      remedies.add(parts.size() > 1 ? capitalize(parts.getLast()) : defaultRemedy(wait));
+      messages.add(
+          capitalize(String.join(" ", wait.message().lines().map(String::strip).toList())) + ".");
+      remedies.add(
+          wait.remedy()
+              .map(ReconciliationHealthCheck::capitalize)
+              .orElseGet(() -> defaultRemedy(wait)));
     }
     if (waits.size() > MAX_ITEMS) {
       messages.add("The plan has %d more such items.".formatted(waits.size() - MAX_ITEMS));
@@ -196,6 +245,9 @@ final class ReconciliationHealthCheck implements HealthCheck {
   }
 
   private static String defaultRemedy(PlanResponse.Wait wait) {
+    if (wait.kind() == PlanResponse.Kind.UNMANAGED) {
+      return "No action is needed.";
+    }
     if (wait.approval().isPresent()) {
       return (wait.kind() == PlanResponse.Kind.APPROVAL
               ? "The step can destroy data."
@@ -218,6 +270,24 @@ final class ReconciliationHealthCheck implements HealthCheck {
             "The agent on %s does not report the health of its node.".formatted(node),
             "If it is older than the managers, upgrade it. Otherwise, run on %s: journalctl -u personal-containers-agent"
                 .formatted(node));
+      }
+    }
+  }
+
+  /** A slow node may report the count in one observation and not in the next, so this is advice. */
+  private static void addUnknownHealCounts(HealthInput input, FindingCollector findings) {
+    for (VolumeName name : input.cluster().spec().storage().volumes().keySet()) {
+      if (input.cluster().volume(name).orElse(null) instanceof GlusterVolume volume
+          && volume.pendingHeals() instanceof Fact.Unknown<Integer>(String reason)
+          && volume.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
+          && !findings.has(OUTAGES)) {
+        findings.add(
+            FindingCode.HEALTH_UNKNOWN,
+            Severity.INFO,
+            EventSubject.Kind.VOLUME.named(name),
+            "Gluster does not report whether volume \"%s\" has files pending heal: %s."
+                .formatted(name, reason),
+            "Before you power off a node, run: pcctl node safe NODE");
       }
     }
   }

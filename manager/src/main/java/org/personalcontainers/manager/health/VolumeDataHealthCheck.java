@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
@@ -61,7 +62,10 @@ final class VolumeDataHealthCheck implements HealthCheck {
           Severity.CRITICAL,
           volume.subject(),
           String.join(" ", sentences) + " Gluster does not restore them by itself.",
-          remedy(volume, emptied));
+          remedy(volume, emptied),
+          emptied.stream()
+              .map(brick -> EventSubject.brick(brick.node(), brick.path()))
+              .toArray(EventSubject[]::new));
     }
   }
 
@@ -84,10 +88,12 @@ final class VolumeDataHealthCheck implements HealthCheck {
 
   /** A replacement has another path, so it does not inherit the finding. */
   static boolean isReportedEmptied(List<Finding> findings, BrickLocation brick) {
-    String name = "Brick %s:%s of ".formatted(brick.node(), brick.path());
+
     return findings.stream()
         .anyMatch(
-            open -> open.code() == FindingCode.BRICK_EMPTIED && open.message().contains(name));
+            open ->
+                open.code() == FindingCode.BRICK_EMPTIED
+                    && open.concerns(EventSubject.brick(brick.node(), brick.path())));
   }
 
   private static boolean canCompare(VolumeState volume) {

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -14,6 +13,7 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.StorageStep;
 
 /** Reports volumes that are unavailable or have lost redundancy. */
 final class VolumeHealthCheck implements HealthCheck {
@@ -92,11 +92,13 @@ final class VolumeHealthCheck implements HealthCheck {
 
   /** Returns why the agent's attempts to mount the volume fail, or an empty string. */
   private static String retryReason(VolumeState volume, NodeStatus status) {
-    return volume.input().status().waiting().stream()
-        .filter(wait -> wait.kind() == PlanResponse.Kind.NODE)
-        .filter(wait -> wait.node().filter(status.node()::equals).isPresent())
-        .filter(wait -> wait.subject().startsWith("mount volume " + volume.name() + " "))
-        .map(wait -> " " + ReconciliationHealthCheck.capitalize(wait.text()) + ".")
+    return volume.input().problems().delayed().entrySet().stream()
+        .filter(
+            entry ->
+                entry.getKey() instanceof StorageStep.MountVolume mount
+                    && mount.node().equals(status.node())
+                    && mount.volume().equals(volume.name()))
+        .map(entry -> " Mounting it fails: " + entry.getValue().problem() + ".")
         .findFirst()
         .orElse("");
   }

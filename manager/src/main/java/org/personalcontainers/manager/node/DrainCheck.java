@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -92,11 +93,10 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
   private PlanResponse.Wait stopWarning(StackName stack, ServiceName service) {
     return new PlanResponse.Wait(
         PlanResponse.Kind.MANUAL_ACTION,
-        "stack " + stack,
-        Optional.of(node),
-        "stack %s: service %s can run only on %s and stops until you run: pcctl node activate %s"
-            .formatted(stack, service, node, node),
-        Optional.empty());
+        PlanSubject.Kind.STACK.named(stack),
+        node,
+        "stack %s: service %s can run only on %s and stops".formatted(stack, service, node),
+        Optional.of("to start it again, run: pcctl node activate " + node));
   }
 
   private ApiException onlyNode() {

@@ -10,6 +10,7 @@ import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
@@ -149,12 +150,11 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
   private PlanResponse.Wait dataLossWarning(VolumePins.Pin pin) {
     return new PlanResponse.Wait(
         PlanResponse.Kind.MANUAL_ACTION,
-        "stack " + pin.stack(),
-        Optional.of(node),
-        ("stack %s: volume %s exists only on %s; copy it first if you need it, because its service"
-                + " stops, and starts with an empty volume at the next deployment")
-            .formatted(pin.stack(), pin.volume(), node),
-        Optional.empty());
+        PlanSubject.Kind.STACK.named(pin.stack()),
+        node,
+        "stack %s: volume %s exists only on %s".formatted(pin.stack(), pin.volume(), node),
+        Optional.of(
+            "copy it first if you need it, because its service stops, and starts with an empty volume at the next deployment"));
   }
 
   /** Returns the node's directory if the volume is local. */
@@ -171,11 +171,10 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
             .orElseGet(location::path);
     return new PlanResponse.Wait(
         PlanResponse.Kind.MANUAL_ACTION,
-        "volume " + volume,
-        Optional.of(node),
-        "volume %s on %s: the data in %s exists only on this node; copy it first if you need it"
-            .formatted(volume, node, path),
-        Optional.empty());
+        PlanSubject.Kind.VOLUME.named(volume),
+        node,
+        "volume %s on %s: the data in %s exists only on this node".formatted(volume, node, path),
+        Optional.of("copy it first if you need it"));
   }
 
   public ClusterSpec specWithoutNode() {

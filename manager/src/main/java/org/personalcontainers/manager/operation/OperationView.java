@@ -12,6 +12,7 @@ import org.personalcontainers.core.operation.OperationProgress;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.manager.preview.PlanView;
 
 /** Builds the API representation of operations. The plan supplies their progress. */
@@ -25,7 +26,7 @@ public record OperationView(Ledger ledger, Plan plan) {
   }
 
   public OperationList.Item of(Operation operation) {
-    Set<String> subjects = new HashSet<>(Set.of(operation.subject()));
+    Set<PlanSubject> subjects = new HashSet<>(Set.of(operation.subject()));
     Optional<OperationProgress> progress = Optional.empty();
     List<DeferredChange> items = operation.isRunning() ? plan.waiting() : List.of();
     for (DeferredChange item : items.reversed()) {

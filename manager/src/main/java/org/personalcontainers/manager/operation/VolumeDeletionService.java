@@ -24,7 +24,7 @@ import org.personalcontainers.manager.stack.StackRepository;
 public record VolumeDeletionService(ApiContext context) {
   public VolumeDeletion delete(RequestContext request, VolumeName name)
       throws InterruptedException {
-    String consequence = VolumeDeletionPlanner.consequence(name, check(context.state(), name));
+    VolumeRecord record = check(context.state(), name);
     OperationTask task = new OperationTask.DeleteVolume(name);
     OperationService operations = new OperationService(context);
     // Repeating the request continues the operation, for example to approve it.
@@ -37,7 +37,8 @@ public record VolumeDeletionService(ApiContext context) {
             .filter(operation -> operation.task().equals(task));
     return new VolumeDeletion(
         running.isPresent() ? operations.get(running.get().id()) : operations.start(request, task),
-        consequence);
+        VolumeDeletionPlanner.consequence(name, record),
+        List.copyOf(record.directories()));
   }
 
   private VolumeRecord check(ClusterState state, VolumeName name) {

@@ -12,6 +12,7 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.NodeName;
@@ -28,7 +29,7 @@ import org.personalcontainers.core.step.HostStep;
  * GID, and nodes that already have files do not.
  */
 final class DockerGidPlanner implements ResourcePlanner {
-  private static final String SUBJECT = "docker group";
+  private static final PlanSubject SUBJECT = PlanSubject.Kind.DOCKER_GROUP.unnamed();
 
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.FirewallMode;
@@ -34,7 +35,9 @@ final class HostPlanner implements ResourcePlanner {
           .status(node.name())
           .ifPresentOrElse(
               status -> compare(input, status, withOwnEntry(hosts, node), addresses, builder),
-              () -> builder.addWaiting("node " + node.name(), node.name(), unreachable()));
+              () ->
+                  builder.addWaiting(
+                      PlanSubject.Kind.NODE.named(node.name()), node.name(), unreachable()));
     }
   }
 
@@ -58,16 +61,19 @@ final class HostPlanner implements ResourcePlanner {
       PlanBuilder builder) {
     switch (status.host()) {
       case Fact.Unknown<HostStatus>(String reason) ->
-          builder.addWaiting("hosts file", status.node(), new Reason.Unknown(reason));
+          builder.addWaiting(
+              PlanSubject.Kind.HOSTS_FILE.unnamed(), status.node(), new Reason.Unknown(reason));
       case Fact.Known<HostStatus>(HostStatus observed) -> {
         compareFirewall(input, status.node(), observed, addresses, builder);
         if (!observed.hosts().equals(hosts)) {
-          builder.add("hosts file", new HostStep.WriteHosts(status.node(), hosts));
+          builder.add(
+              PlanSubject.Kind.HOSTS_FILE.unnamed(), new HostStep.WriteHosts(status.node(), hosts));
         }
         Optional<InternalIngress> internal = input.spec().ingress().internalOn(status.node());
         if (!observed.internalIngress().map(InternalIngressStatus::config).equals(internal)) {
           builder.add(
-              "internal ingress", new HostStep.ConfigureInternalIngress(status.node(), internal));
+              PlanSubject.Kind.INTERNAL_INGRESS.unnamed(),
+              new HostStep.ConfigureInternalIngress(status.node(), internal));
         }
         if (usesGluster(input) && observed.glusterd() != HostStatus.GlusterdUnit.CONFIGURED) {
           configureGlusterd(input, status, builder);
@@ -87,8 +93,9 @@ final class HostPlanner implements ResourcePlanner {
         status.pool().ifKnown().isPresent() || input.ledger().peers().containsKey(node);
     Optional<Reason> blocker = running ? Optional.empty() : missingFirewall(input, node);
     blocker.ifPresentOrElse(
-        reason -> builder.addWaiting("glusterd", node, reason),
-        () -> builder.add("glusterd", new HostStep.ConfigureGlusterd(node)));
+        reason -> builder.addWaiting(PlanSubject.Kind.GLUSTERD.unnamed(), node, reason),
+        () ->
+            builder.add(PlanSubject.Kind.GLUSTERD.unnamed(), new HostStep.ConfigureGlusterd(node)));
   }
 
   /** Swarm and Gluster accept connections from anywhere, so the firewall must be in place first. */
@@ -120,12 +127,13 @@ final class HostPlanner implements ResourcePlanner {
       case ON -> {
         SortedSet<IpAddress> desired = allowedAddresses(input, observed, addresses);
         if (!observed.firewall().filter(desired::equals).isPresent()) {
-          builder.add("firewall", new HostStep.WriteFirewall(node, desired));
+          builder.add(
+              PlanSubject.Kind.FIREWALL.unnamed(), new HostStep.WriteFirewall(node, desired));
         }
       }
       case OFF -> {
         if (observed.firewall().isPresent()) {
-          builder.add("firewall", new HostStep.RemoveFirewall(node));
+          builder.add(PlanSubject.Kind.FIREWALL.unnamed(), new HostStep.RemoveFirewall(node));
         }
       }
     }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.NodeName;
@@ -14,7 +15,7 @@ import org.personalcontainers.core.step.HostStep;
 
 /** Installs the current certificate bundle on every ingress node. */
 final class IngressCertificatePlanner implements ResourcePlanner {
-  private static final String SUBJECT = "certificates";
+  private static final PlanSubject SUBJECT = PlanSubject.Kind.CERTIFICATES.unnamed();
 
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.planner;
 
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.status.NodeStatus;
@@ -15,7 +16,8 @@ final class JobCleanupPlanner implements ResourcePlanner {
       for (JobReport job : status.jobs()) {
         if (!input.ledger().operations().isRunning(job.id().operation())) {
           builder.add(
-              "operation " + job.id().operation(), new HostStep.RemoveJob(status.node(), job.id()));
+              PlanSubject.Kind.OPERATION.named(job.id().operation()),
+              new HostStep.RemoveJob(status.node(), job.id()));
         }
       }
     }

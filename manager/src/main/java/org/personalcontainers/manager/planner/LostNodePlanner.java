@@ -6,6 +6,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -28,12 +29,12 @@ record LostNodePlanner(PlanningInput input, PlanBuilder builder) {
       if (input.spec().nodes().containsKey(node)
           && input.observations().get(node)
               instanceof Observation.Reachable(var status, var jobs)) {
-        plan("node " + node, status);
+        plan(PlanSubject.Kind.NODE.named(node), status);
       }
     }
   }
 
-  private void plan(String subject, NodeStatus status) {
+  private void plan(PlanSubject subject, NodeStatus status) {
     NodeName node = status.node();
     boolean usesGluster = !input.ledger().peers().isEmpty();
     Optional<PeerId> peer = status.pool().ifKnown().map(GlusterPool::self).filter(_ -> usesGluster);

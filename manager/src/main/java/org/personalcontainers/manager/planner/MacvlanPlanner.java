@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.NetworkName;
@@ -42,11 +43,13 @@ final class MacvlanPlanner implements ResourcePlanner {
       Optional<NodeStatus> status = input.status(node);
       Subnet range = ranges.get(node);
       if (range != null && !macvlan.subnet().contains(range)) {
-        builder.addWaiting("network " + macvlan.name(), node, outsideSubnet(macvlan, range));
+        builder.addWaiting(
+            PlanSubject.Kind.NETWORK.named(macvlan.name()), node, outsideSubnet(macvlan, range));
         continue;
       }
       if (range != null && !macvlan.pool().contains(range)) {
-        builder.addWaiting("network " + macvlan.name(), node, outsidePool(macvlan, range));
+        builder.addWaiting(
+            PlanSubject.Kind.NETWORK.named(macvlan.name()), node, outsidePool(macvlan, range));
       }
       if (status.isPresent() && range != null) {
         compareRange(coverage, status.get(), range, builder);
@@ -64,9 +67,11 @@ final class MacvlanPlanner implements ResourcePlanner {
           .ifPresentOrElse(
               range ->
                   builder.add(
-                      "network " + macvlan.name(),
+                      PlanSubject.Kind.NETWORK.named(macvlan.name()),
                       new WriteLedger(new LedgerEntry.RangeAllocated(macvlan.name(), node, range))),
-              () -> builder.addWaiting("network " + macvlan.name(), node, exhausted(macvlan)));
+              () ->
+                  builder.addWaiting(
+                      PlanSubject.Kind.NETWORK.named(macvlan.name()), node, exhausted(macvlan)));
     }
   }
 
@@ -106,7 +111,7 @@ final class MacvlanPlanner implements ResourcePlanner {
 
   private static void compareRange(
       MacvlanNodeEligibility coverage, NodeStatus status, Subnet range, PlanBuilder builder) {
-    String subject = "network " + coverage.macvlan().name();
+    PlanSubject subject = PlanSubject.Kind.NETWORK.named(coverage.macvlan().name());
     switch (status.networks()) {
       case Fact.Unknown<SortedMap<NetworkName, MacvlanNodeConfig>>(String reason) ->
           builder.addWaiting(subject, status.node(), new Reason.Unknown(reason));

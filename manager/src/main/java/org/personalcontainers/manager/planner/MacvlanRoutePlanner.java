@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.IpAddress;
@@ -42,7 +43,7 @@ final class MacvlanRoutePlanner implements ResourcePlanner {
     }
     var step = new HostStep.WriteMacvlanRoutes(node.name(), routes);
     if (!step.destinations().equals(observed.get())) {
-      builder.add("macvlan routes", step);
+      builder.add(PlanSubject.Kind.MACVLAN_ROUTES.unnamed(), step);
     }
   }
 

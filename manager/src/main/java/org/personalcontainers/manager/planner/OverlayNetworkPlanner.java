@@ -3,6 +3,7 @@ package org.personalcontainers.manager.planner;
 import java.util.Optional;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.plan.ResourcePlanner;
@@ -28,7 +29,7 @@ final class OverlayNetworkPlanner implements ResourcePlanner {
     }
     for (NetworkName name : view.cluster().networks().keySet()) {
       if (!input.spec().networks().containsKey(name) && !belongsToStack(name, view)) {
-        builder.addWaiting("network " + name, new Reason.Unmanaged());
+        builder.addWaiting(PlanSubject.Kind.NETWORK.named(name), new Reason.Unmanaged());
       }
     }
   }
@@ -41,7 +42,7 @@ final class OverlayNetworkPlanner implements ResourcePlanner {
   }
 
   private static void compare(SwarmView view, NetworkSpec.Overlay overlay, PlanBuilder builder) {
-    String subject = "network " + overlay.name();
+    PlanSubject subject = PlanSubject.Kind.NETWORK.named(overlay.name());
     Optional<SwarmNetwork> actual =
         Optional.ofNullable(view.cluster().networks().get(overlay.name()));
     Optional<Reason> blocker =

@@ -10,6 +10,7 @@ import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.StackName;
@@ -87,8 +88,8 @@ final class StackPlanner implements ResourcePlanner {
     }
   }
 
-  private static String subject(StackName name) {
-    return "stack " + name;
+  private static PlanSubject subject(StackName name) {
+    return PlanSubject.Kind.STACK.named(name);
   }
 
   private static void compare(

@@ -9,6 +9,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
@@ -29,7 +30,7 @@ import org.personalcontainers.core.step.WriteLedger;
  * one pass.
  */
 final class SwarmJoinPlanner {
-  private static final String SUBJECT = "swarm";
+  private static final PlanSubject SUBJECT = PlanSubject.Kind.SWARM.unnamed();
 
   private static final String AWAITING_DEMOTION =
       "the other managers to demote this node: its swarm state comes from an old disk image, and"
@@ -314,7 +315,7 @@ final class SwarmJoinPlanner {
       } else if (!input.spec().nodes().containsKey(member.hostname())
           && !isAbandonedJoin(input, member)) {
         builder.addWaiting(
-            "swarm member " + member.hostname(),
+            PlanSubject.Kind.SWARM_MEMBER.named(member.hostname()),
             member.isUnregistered() && allReachable()
                 ? new Reason.Prerequisite(AWAITING_HOSTNAME)
                 : new Reason.Unmanaged());

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
@@ -26,7 +27,7 @@ import org.personalcontainers.core.step.SwarmStep;
  * used for one pass.
  */
 final class SwarmManagerPlanner {
-  private static final String SUBJECT = "managers";
+  private static final PlanSubject SUBJECT = PlanSubject.Kind.MANAGERS.unnamed();
 
   private final PlanningInput input;
   private final SwarmView view;

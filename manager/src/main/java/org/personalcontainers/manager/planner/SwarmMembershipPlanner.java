@@ -7,6 +7,7 @@ import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.NodeName;
@@ -20,7 +21,7 @@ import org.personalcontainers.core.step.WriteLedger;
 
 /** Initializes the swarm exactly once and joins all nodes in the spec to it. */
 final class SwarmMembershipPlanner implements ResourcePlanner {
-  private static final String SUBJECT = "swarm";
+  private static final PlanSubject SUBJECT = PlanSubject.Kind.SWARM.unnamed();
 
   /** How long a node can be unreachable during a normal reboot. */
   private static final Duration REBOOT_TIMEOUT = Duration.ofMinutes(3);

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.planner;
 import java.time.Duration;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.plan.ResourcePlanner;
@@ -46,7 +47,7 @@ final class SwarmNodePlanner implements ResourcePlanner {
         .ifPresent(
             _ ->
                 builder.addWaiting(
-                    "swarm",
+                    PlanSubject.Kind.SWARM.unnamed(),
                     node,
                     new Reason.Prerequisite("the swarm managers to receive the node's hostname")));
   }
@@ -56,7 +57,7 @@ final class SwarmNodePlanner implements ResourcePlanner {
     SwarmStatus cluster = view.cluster();
     if (!cluster.heartbeat().equals(heartbeat)) {
       builder.add(
-          "heartbeat",
+          PlanSubject.Kind.HEARTBEAT.unnamed(),
           new SwarmStep.SetHeartbeat(view.via(), cluster.id(), heartbeat, cluster.version()));
     }
   }
@@ -65,15 +66,20 @@ final class SwarmNodePlanner implements ResourcePlanner {
       PlanningInput input, SwarmView view, NodeSpec node, SwarmNode member, PlanBuilder builder) {
     if (member.state() != SwarmNode.State.READY) {
       builder.addWaiting(
-          "swarm", node.name(), new Reason.Prerequisite("the swarm to report the node as ready"));
+          PlanSubject.Kind.SWARM.unnamed(),
+          node.name(),
+          new Reason.Prerequisite("the swarm to report the node as ready"));
     }
     IpAddress address = address(input, node, member);
     if (!address.equals(node.address())) {
-      builder.addWaiting("swarm", node.name(), addressMismatch(view, node, member, address));
+      builder.addWaiting(
+          PlanSubject.Kind.SWARM.unnamed(),
+          node.name(),
+          addressMismatch(view, node, member, address));
     }
     if (member.availability() != node.availability()) {
       builder.add(
-          "availability of " + node.name(),
+          PlanSubject.Kind.AVAILABILITY.named(node.name()),
           new SwarmStep.SetAvailability(
               view.via(), member.id(), node.name(), node.availability(), member.version()));
     }
@@ -82,7 +88,7 @@ final class SwarmNodePlanner implements ResourcePlanner {
         .ifPresent(
             labels ->
                 builder.add(
-                    "labels of " + node.name(),
+                    PlanSubject.Kind.LABELS.named(node.name()),
                     new SwarmStep.LabelNode(
                         view.via(), member.id(), node.name(), labels, member.version())));
   }

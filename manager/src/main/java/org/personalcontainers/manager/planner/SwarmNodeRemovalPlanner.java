@@ -4,6 +4,7 @@ import java.util.List;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
@@ -28,7 +29,7 @@ final class SwarmNodeRemovalPlanner {
   }
 
   void plan(SwarmNode member) {
-    String subject = "swarm member " + member.hostname();
+    PlanSubject subject = PlanSubject.Kind.SWARM_MEMBER.named(member.hostname());
     if (member.role() == SwarmRole.MANAGER) {
       builder.addWaiting(subject, demotion(member));
     } else if (isUp(member) && member.availability() != Availability.DRAIN) {

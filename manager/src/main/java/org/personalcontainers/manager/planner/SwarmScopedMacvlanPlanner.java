@@ -3,6 +3,7 @@ package org.personalcontainers.manager.planner;
 import java.util.Optional;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
@@ -30,8 +31,8 @@ record SwarmScopedMacvlanPlanner(SwarmView view, MacvlanNodeEligibility coverage
     return coverage.macvlan();
   }
 
-  private String subject() {
-    return "network " + macvlan().name();
+  private PlanSubject subject() {
+    return PlanSubject.Kind.NETWORK.named(macvlan().name());
   }
 
   private SwarmNetwork.Macvlan desired() {

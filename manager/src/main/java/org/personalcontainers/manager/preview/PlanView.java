@@ -12,6 +12,7 @@ import org.personalcontainers.core.plan.PlanFormatter;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
+
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.manager.planner.Planner;
@@ -36,7 +37,8 @@ public final class PlanView {
   }
 
   public static PlanResponse.Step step(int pass, Step step) {
-    return new PlanResponse.Step(pass, node(step), step.description(), step.impact());
+    
+    return new PlanResponse.Step(pass, node(step), step.action(), step.impact());
   }
 
   private static Optional<NodeName> node(Step step) {
@@ -50,12 +52,13 @@ public final class PlanView {
     return plan.waiting().stream().map(PlanView::wait).toList();
   }
 
-  private static PlanResponse.Wait wait(DeferredChange waiting) {
+  public static PlanResponse.Wait wait(DeferredChange waiting) {
     return new PlanResponse.Wait(
         kind(waiting.reason()),
         waiting.subject(),
         waiting.node(),
-        PlanFormatter.format(waiting),
+        PlanFormatter.message(waiting),
+        PlanFormatter.remedy(waiting.reason()),
         approval(waiting.reason()));
   }
 

@@ -13,7 +13,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
-import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
@@ -21,9 +21,7 @@ import org.personalcontainers.manager.cluster.ApiException;
 
 /** Checks stacks against the internal entry point in cluster.yml. */
 public record InternalIngressCheck(IngressSpec ingress) {
-  public static final String OUTDATED =
-      "the ingress section of cluster.yml has changed since it was deployed";
-  public static final String REMEDY =
+  private static final String REMEDY =
       "set ingress.internal.address to a LAN, VPN or loopback address with: pcctl cluster edit";
 
   /** Finds internal routers in a rendered file without parsing it. */
@@ -86,23 +84,37 @@ public record InternalIngressCheck(IngressSpec ingress) {
     }
   }
 
-  /** Returns why a running stack does not match the ingress section, with the remedy. */
-  public static Optional<String> problem(
-      ClusterSpec spec,
-      SortedMap<StackName, DesiredStack> desired,
-      StackName name,
-      StackRevision revision) {
-    if (revision.hasOutdatedVariables(spec, desired, name)) {
+  /**
+   * A running stack that does not match the ingress section.
+   *
+   * @param outdated whether it was deployed with earlier settings
+   */
+  public record Mismatch(StackName stack, boolean outdated, String problem, String remedy) {}
+
+  public static List<Mismatch> mismatches(PlanningInput input, StackRepository repository) {
+    return repository.running(input.stacks()).entrySet().stream()
+        .flatMap(stack -> mismatch(input, stack.getKey(), stack.getValue()).stream())
+        .toList();
+  }
+
+  private static Optional<Mismatch> mismatch(
+      PlanningInput input, StackName name, StackRevision revision) {
+    if (revision.hasOutdatedVariables(input.spec(), input.stacks(), name)) {
       String source = StackCatalogue.NAMES.contains(revision.file()) ? revision.file() : "FILE";
       return Optional.of(
-          OUTDATED
-              + (name.equals(StackCatalogue.CORE_STACK) ? ", or tracing was turned on or off" : "")
-              + "; run: pcctl stack deploy "
-              + (source.equals(name.value()) ? source : source + " --name " + name));
+          new Mismatch(
+              name,
+              true,
+              "the ingress section of cluster.yml has changed since it was deployed"
+                  + (name.equals(StackCatalogue.CORE_STACK)
+                      ? ", or tracing was turned on or off"
+                      : ""),
+              "run: pcctl stack deploy "
+                  + (source.equals(name.value()) ? source : source + " --name " + name)));
     }
-    return spec.ingress().internal().isEmpty()
+    return input.spec().ingress().internal().isEmpty()
             && INTERNAL_ROUTER.matcher(revision.stack().compose()).find()
-        ? Optional.of(unreachable("the stack") + "; " + REMEDY)
+        ? Optional.of(new Mismatch(name, false, unreachable("the stack"), REMEDY))
         : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.status;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -26,10 +27,18 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 
 /** Builds the API representation of the nodes. */
-public record NodeView(PlanningInput input) {
-  /** Marks observations cached from another manager, because they may be outdated. */
+public record NodeView(PlanningInput input, LeaderProblems problems) {
+  public NodeView(PlanningInput input) {
+    this(input, new LeaderProblems(Map.of(), Map.of(), new TreeMap<>()));
+  }
+
   public static List<ClusterStatus.Node> all(ClusterSnapshot snapshot) {
-    List<ClusterStatus.Node> nodes = new NodeView(snapshot.input()).all();
+    return new NodeView(snapshot.input()).withSource(snapshot);
+  }
+
+  /** Marks observations cached from another manager, because they may be outdated. */
+  List<ClusterStatus.Node> withSource(ClusterSnapshot snapshot) {
+    List<ClusterStatus.Node> nodes = all();
     return snapshot
         .cached()
         .map(cached -> nodes.stream().map(node -> withSource(node, cached.source())).toList())
@@ -125,6 +134,7 @@ public record NodeView(PlanningInput input) {
       case Observation.Reachable(NodeStatus status, var jobs) -> {
         StringJoiner notes = new StringJoiner("; ");
         addUnknown(notes, status);
+        problems.retries(node).forEach(notes::add);
         yield notes.toString();
       }
     };
@@ -159,14 +169,14 @@ public record NodeView(PlanningInput input) {
     return observation(node)
             instanceof Observation.Reachable(NodeStatus status, List<AgentJob> jobs)
         ? jobs.stream()
-            .filter(job -> !HealWarnings.isHeal(job.step()))
+            .filter(job -> problems.countsAsWork(job.step()))
             .map(NodeView::toActivity)
             .toList()
         : List.of();
   }
 
   private static ClusterStatus.Activity toActivity(AgentJob job) {
-    return new ClusterStatus.Activity(job.step().description(), job.runningFor().toSeconds());
+    return new ClusterStatus.Activity(job.step().action(), job.runningFor().toSeconds());
   }
 
   /** Returns empty if the node is unreachable. */

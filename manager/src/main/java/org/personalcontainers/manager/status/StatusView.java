@@ -4,19 +4,19 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.HealthReport;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.certificates.CertificateWarnings;
 import org.personalcontainers.manager.cluster.ClusterAccess;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.operation.OperationView;
 import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.stack.InternalIngressCheck;
 import org.personalcontainers.manager.stack.StackRepository;
 
 /**
@@ -27,19 +27,14 @@ import org.personalcontainers.manager.stack.StackRepository;
 public record StatusView(ClusterAccess cluster, NodeName self) {
   /** Returns the status without findings and usage, because the health checks read it. */
   public ClusterStatus of(ClusterSnapshot snapshot, Optional<NodeName> leader) {
-    StuckSteps stuck = new StuckSteps(cluster.stuck(), cluster.delayed());
-    List<ClusterStatus.Node> nodes = stuck.withoutStuckJobs(NodeView.all(snapshot));
+    LeaderProblems problems = LeaderProblems.of(snapshot.input(), cluster, self);
+    List<ClusterStatus.Node> nodes = new NodeView(snapshot.input(), problems).withSource(snapshot);
     List<PlanResponse.Step> next =
-        stuck.without(PlanView.steps(1, HealWarnings.withoutHeals(snapshot.plan())));
-    List<PlanResponse.Wait> waiting = new ArrayList<>(PlanView.waits(snapshot.plan()));
-    waiting.addAll(stuck.waits());
-    waiting.addAll(RaftMemberWarnings.unreachable(snapshot.input(), cluster));
-    waiting.addAll(RaftMemberWarnings.missing(snapshot.input(), cluster));
-    waiting.addAll(UnadmittedNodeWarnings.all(snapshot.input(), cluster.documents()));
-    waiting.addAll(HealWarnings.of(snapshot.plan()));
-    waiting.addAll(CertificateWarnings.all(snapshot.input(), cluster.documents()));
-    waiting.addAll(
-        InternalIngressWarnings.all(snapshot.input(), new StackRepository(cluster.documents())));
+        snapshot.plan().steps().stream()
+            .filter(problems::countsAsWork)
+            .map(step -> PlanView.step(1, step))
+            .toList();
+    List<PlanResponse.Wait> waiting = PlanView.waits(snapshot.plan());
     ClusterStatus unhashed =
         new ClusterStatus(
             "",
@@ -47,7 +42,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             snapshot.input().ledger().revision(),
             HealthReport.of(Instant.EPOCH, List.of()),
             snapshot.reconciled()
-                ? state(stuck, nodes, next, waiting)
+                ? state(snapshot.input(), problems, nodes, next, waiting)
                 : stateWithoutOwnPass(leader),
             leader,
             new ManagerView(cluster, self).all(),
@@ -61,14 +56,12 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             next,
             waiting,
             Optional.of(new OperationView(snapshot.input().ledger(), snapshot.plan()).running()));
-    String hash = hash(withoutVolatileFields(unhashed));
-    // Added after hashing: these entries can differ on every pass without the status changing.
-    cluster
-        .stallReason()
-        .map(reason -> RaftMemberWarnings.stalled(self, reason))
-        .ifPresent(waiting::addFirst);
-    waiting.addAll(HealWarnings.unknownHealCounts(snapshot.input(), snapshot.plan()));
-    return with(hash, unhashed.cached(), nodes, waiting, unhashed);
+    String hash =
+        hash(
+            withoutVolatileFields(unhashed)
+                + problems.managers().keySet()
+                + problems.stuck().hashCode());
+    return with(hash, unhashed.cached(), nodes, unhashed);
   }
 
   /**
@@ -80,23 +73,28 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
         : ClusterStatus.State.BLOCKED;
   }
 
-  private static ClusterStatus.State state(
-      StuckSteps stuck,
+  private ClusterStatus.State state(
+      PlanningInput input,
+      LeaderProblems problems,
       List<ClusterStatus.Node> nodes,
       List<PlanResponse.Step> next,
       List<PlanResponse.Wait> waiting) {
-    if (stuck.hasDelayed()
+    if (!problems.delayed().isEmpty()
         || !next.isEmpty()
         || nodes.stream().anyMatch(node -> !node.activities().isEmpty())) {
       return ClusterStatus.State.RECONCILING;
     }
-    if (hasWait(waiting, PlanResponse.Kind.NODE, PlanResponse.Kind.SAFETY)) {
+    if (!problems.managers().isEmpty()
+        || hasWait(waiting, PlanResponse.Kind.NODE, PlanResponse.Kind.SAFETY)) {
       return ClusterStatus.State.BLOCKED;
     }
     if (hasWait(waiting, PlanResponse.Kind.APPROVAL)) {
       return ClusterStatus.State.APPROVAL_REQUIRED;
     }
-    if (hasWait(waiting, PlanResponse.Kind.MANUAL_ACTION)) {
+    if (!problems.stuck().isEmpty()
+        || hasWait(waiting, PlanResponse.Kind.MANUAL_ACTION)
+        || !InternalIngressCheck.mismatches(input, new StackRepository(cluster.documents()))
+            .isEmpty()) {
       return ClusterStatus.State.MANUAL_ACTION_REQUIRED;
     }
     if (hasWait(waiting, PlanResponse.Kind.OPERATION)) {
@@ -117,7 +115,6 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
       String hash,
       Optional<ClusterStatus.CacheInfo> cached,
       List<ClusterStatus.Node> nodes,
-      List<PlanResponse.Wait> waiting,
       ClusterStatus status) {
     return new ClusterStatus(
         hash,
@@ -131,7 +128,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
         nodes,
         status.usage(),
         status.next(),
-        waiting,
+        status.waiting(),
         status.operations());
   }
 
@@ -141,7 +138,6 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             "",
             status.cached().map(cached -> new ClusterStatus.CacheInfo(cached.by(), 0)),
             status.nodes().stream().map(StatusView::withoutVolatileFields).toList(),
-            status.waiting().stream().map(RaftMemberWarnings::withoutReason).toList(),
             status)
         .toString();
   }

@@ -108,13 +108,11 @@ public record VolumeView(PlanningInput input, List<Finding> findings) {
             });
   }
 
-  /** The finding names each emptied brick as {@code NODE:PATH}. */
   private boolean isEmptied(Brick brick) {
-    String name = " " + node(brick.host()) + ":" + brick.path() + " ";
+    EventSubject subject = EventSubject.brick(node(brick.host()), brick.path());
     return findings.stream()
         .anyMatch(
-            finding ->
-                finding.code() == FindingCode.BRICK_EMPTIED && finding.message().contains(name));
+            finding -> finding.code() == FindingCode.BRICK_EMPTIED && finding.concerns(subject));
   }
 
   private NodeName node(PeerId peer) {

@@ -18,8 +18,6 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.SetSecretResult;
@@ -31,6 +29,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
@@ -42,6 +41,7 @@ import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.stack.InternalIngressCheck;
 import org.personalcontainers.manager.stack.StackQuota;
 import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.store.DocumentContent;
@@ -223,10 +223,10 @@ public final class StackApiFixture {
     return call("DELETE", "/v1/secrets/" + secret, new byte[0]);
   }
 
-  /** Returns the warnings in the cluster status. */
-  public String warnings() throws InterruptedException {
-    byte[] body = call("GET", ApiEndpoints.GET_STATUS.path(), new byte[0]).body();
-    return JsonCodec.of(ClusterStatus.class).read(body).waiting().toString();
+  /** Returns the stacks that do not match the ingress section of the spec. */
+  public List<InternalIngressCheck.Mismatch> ingressMismatches() {
+    return InternalIngressCheck.mismatches(
+        cluster.lastPass().orElseThrow().input(), new StackRepository(cluster.documents()));
   }
 
   /** Returns the certificate list as JSON. */
@@ -305,7 +305,7 @@ public final class StackApiFixture {
   /** Returns the reasons why the plan waits for the stack. */
   public String waitReasons(String name) {
     return cluster.lastPass().orElseThrow().plan().waiting().stream()
-        .filter(waiting -> waiting.subject().equals("stack " + name))
+        .filter(waiting -> waiting.subject().equals(PlanSubject.Kind.STACK.named(name)))
         .map(waiting -> waiting.reason().toString())
         .collect(Collectors.joining("\n"));
   }

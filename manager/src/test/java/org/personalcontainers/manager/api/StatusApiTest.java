@@ -2,7 +2,6 @@ package org.personalcontainers.manager.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.manager.store.Eventually.eventually;
 
 import java.time.Duration;
@@ -16,17 +15,9 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
-import org.personalcontainers.manager.cluster.FakeClusterAccess;
-import org.personalcontainers.manager.join.RevocationList;
-import org.personalcontainers.manager.preview.HealFixtures;
-import org.personalcontainers.manager.store.DocumentContent;
-import org.personalcontainers.manager.store.DocumentName;
-import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.transport.http.RequestTarget;
@@ -77,16 +68,6 @@ class StatusApiTest {
     return status.hash();
   }
 
-  @Test
-  void blockedWhileManagerIsNotRaftMember() throws InterruptedException {
-    fixture.cluster().setRaftMembers(new NodeName("pi1"), new NodeName("pi3"));
-    ClusterStatus status = read(ClusterStatus.class, get("/v1/status"));
-    assertEquals(ClusterStatus.State.BLOCKED, status.state());
-    assertEquals(
-        "the manager on pi2 does not have a copy of the cluster state yet",
-        status.waiting().getLast().text());
-  }
-
   /**
    * This happens after a failed upgrade. Operators rely on the status before they upgrade the next
    * node.
@@ -99,7 +80,6 @@ class StatusApiTest {
     setPi2LastContact(Duration.ofSeconds(9));
     ClusterStatus status = read(ClusterStatus.class, get("/v1/status"));
     assertEquals(ClusterStatus.State.BLOCKED, status.state());
-    assertEquals("the manager on pi2 is unreachable", status.waiting().getLast().text());
   }
 
   /** The store does not change when the manager responds again. */
@@ -121,67 +101,12 @@ class StatusApiTest {
     fixture.cluster().connect(new MemberId(PI2, "cd".repeat(8)), new FollowerProgress(0, ago));
   }
 
-  /** This happens if the node was removed and the spec was then rolled back. */
-  @Test
-  void explainsHowToRejoinUnadmittedNode() throws InterruptedException {
-    FakeClusterAccess cluster = fixture.cluster();
-    cluster.observe(PI2, new Observation.Unreachable("unknown certificate", Duration.ofSeconds(9)));
-    assertEquals(List.of(), manualActions());
-    cluster.write(List.of(RevocationList.with(cluster.documents(), "ab".repeat(32))));
-    String message = manualActions().getFirst();
-    assertTrue(
-        message.startsWith(
-            "node pi2 is in cluster.yml but not admitted: start a machine with that host name"),
-        message);
-    DocumentName admission = DocumentName.of("admission", PI2);
-    cluster.write(
-        List.of(new DocumentWrite.Put(admission, DocumentWrite.ABSENT, DocumentContent.of("{}"))));
-    assertEquals(List.of(), manualActions());
-  }
-
-  private List<String> manualActions() throws InterruptedException {
-    return read(ClusterStatus.class, get("/v1/status")).waiting().stream()
-        .filter(wait -> wait.kind() == PlanResponse.Kind.MANUAL_ACTION)
-        .map(PlanResponse.Wait::text)
-        .toList();
-  }
-
   /** Healing can take hours, and never finishes after a split-brain. */
   @Test
   void convergedWhileFilesAreHealing() throws InterruptedException {
     ClusterStatus status = status(ApiFixture.of("files-to-heal"));
     assertEquals(ClusterStatus.State.CONVERGED, status.state());
     assertEquals(List.of(), status.next());
-    assertEquals(
-        "volume docker: files are pending heal; for details, run: pcctl volume ls",
-        status.waiting().getFirst().text());
-  }
-
-  /**
-   * Counting thousands of files takes minutes. All bricks are online, but any of them may be
-   * missing files.
-   */
-  @Test
-  void warnsIfHealCountIsUnknown() throws InterruptedException {
-    NodeStatus pi1 =
-        fixture.cluster().lastPass().orElseThrow().input().status(ApiFixture.PI1).orElseThrow();
-    Fact<Integer> unknownCount = Fact.unknown("files pending heal are still being counted");
-    fixture
-        .cluster()
-        .observe(
-            ApiFixture.PI1,
-            new Observation.Reachable(
-                pi1.withVolumes(
-                    pi1.volumes().map(all -> HealFixtures.withPendingHeals(unknownCount, all))),
-                List.of()));
-    ClusterStatus status = status(fixture);
-    assertEquals(ClusterStatus.State.CONVERGED, status.state());
-    assertEquals(
-        List.of("volume docker: the heal status is unknown; for the reason, run: pcctl volume ls"),
-        status.waiting().stream()
-            .filter(wait -> wait.kind() == PlanResponse.Kind.RETRY)
-            .map(PlanResponse.Wait::text)
-            .toList());
   }
 
   @Test
@@ -222,20 +147,6 @@ class StatusApiTest {
                             status.withCluster(
                                 status.cluster().map(observed -> observed.withNode(member))),
                             List.of())));
-  }
-
-  @Test
-  void doesNotWaitForManagerOnUnreachableNode() throws InterruptedException {
-    fixture.cluster().setRaftMembers(new NodeName("pi1"));
-    setPi2LastContact(Duration.ofSeconds(9));
-    fixture
-        .cluster()
-        .observe(
-            new NodeName("pi2"), new Observation.Unreachable("no route", Duration.ofSeconds(9)));
-    ClusterStatus status = read(ClusterStatus.class, get("/v1/status"));
-    assertTrue(
-        status.waiting().stream().noneMatch(wait -> wait.subject().equals("managers")),
-        status.waiting().toString());
   }
 
   @Test

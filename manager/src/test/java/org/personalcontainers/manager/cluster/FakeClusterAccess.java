@@ -59,6 +59,7 @@ public final class FakeClusterAccess implements ClusterAccess {
   private final SortedMap<MemberId, FollowerProgress> followers = new TreeMap<>();
   private ManagerPeers peers = ManagerPeers.none();
   private final Map<StackName, String> deployErrors = new HashMap<>();
+  private final SortedMap<NodeName, String> unreachableManagers = new TreeMap<>();
   private final Map<NodeStep, StepResult.Blocked> stuck = new HashMap<>();
   private final Map<NodeStep, StepResult.Retry> delayed = new HashMap<>();
   private boolean executesSteps = true;
@@ -238,6 +239,15 @@ public final class FakeClusterAccess implements ClusterAccess {
   @Override
   public synchronized Optional<String> deployError(StackName stack) {
     return Optional.ofNullable(deployErrors.get(stack));
+  }
+
+  @Override
+  public synchronized SortedMap<NodeName, String> unreachableManagers() {
+    return new TreeMap<>(unreachableManagers);
+  }
+
+  public synchronized void setUnreachableManager(NodeName node, String reason) {
+    unreachableManagers.put(node, reason);
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,6 +18,7 @@ import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.status.LeaderProblems;
 import org.personalcontainers.manager.status.StatusView;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -96,9 +98,12 @@ class StalledLeaderTest {
     failLeaderLoop("too slow");
     ClusterStatus status = status(cachedOnly);
     assertEquals(ClusterStatus.State.BLOCKED, status.state());
+    ClusterAccess cluster =
+        new RaftClusterAccess(store, (change, callback) -> {}, recorder, cachedOnly);
     assertEquals(
-        "the manager on pi1 is the leader but cannot reconcile: too slow",
-        status.waiting().getFirst().text());
+        new LeaderProblems.ManagerProblem(
+                LeaderProblems.ManagerProblem.Kind.STALLED, Optional.of("too slow")),
+        LeaderProblems.of(pass.input(), cluster, ApiFixture.PI1).managers().get(ApiFixture.PI1));
     failLeaderLoop("far too slow");
     assertEquals(status.hash(), status(cachedOnly).hash());
     recorder.onPlanned(pass);

@@ -104,6 +104,12 @@ class CertificateHealthCheckTest {
   }
 
   @Test
+  void ignoresUnusedCertificateWithoutEmail() {
+    storeCertificate(10);
+    assertEquals(List.of(), inputs.summary());
+  }
+
+  @Test
   void reportsInternalStackWithoutInternalEntryPoint() throws InterruptedException {
     fixture.deploy(
         "site", SITE + "        traefik.http.routers.site.entrypoints: internal\n", Map.of());

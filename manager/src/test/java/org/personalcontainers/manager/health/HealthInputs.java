@@ -23,6 +23,7 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.status.LeaderProblems;
 import org.personalcontainers.manager.status.StatusView;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
@@ -173,6 +174,7 @@ final class HealthInputs {
         snapshot.input(),
         snapshot.plan(),
         new StatusView(cluster, PI1).of(snapshot, leader),
+        LeaderProblems.of(snapshot.input(), cluster, PI1),
         new TreeMap<>(nodes),
         cluster.documents(),
         List.copyOf(open));

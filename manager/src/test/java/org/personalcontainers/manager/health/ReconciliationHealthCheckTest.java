@@ -17,7 +17,9 @@ import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.NodeHealth;
+import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.manager.preview.HealFixtures;
 
 class ReconciliationHealthCheckTest {
   @Test
@@ -55,6 +57,20 @@ class ReconciliationHealthCheckTest {
     assertEquals(List.of(), HealthInputs.of("files-to-heal").summary());
   }
 
+  /** Counting thousands of files takes minutes. Any brick may be missing files meanwhile. */
+  @Test
+  void reportsUnknownHealCountAsAdvice() {
+    Fact<Integer> unknown = Fact.unknown("files pending heal are still being counted");
+    HealthInputs inputs =
+        HealthInputs.healthy()
+            .statuses(
+                status ->
+                    status.withVolumes(
+                        status.volumes().map(all -> HealFixtures.withPendingHeals(unknown, all))));
+    assertEquals(List.of("HEALTH_UNKNOWN volume/docker"), inputs.summary());
+    assertEquals(HealthState.HEALTHY, HealthState.of(inputs.findings()));
+  }
+
   @Test
   void reportsUnresponsiveDockerOnce() {
     assertEquals(List.of("NODE_NOT_READY node/pi2"), stopDocker(HealthInputs.healthy()).summary());
@@ -89,7 +105,11 @@ class ReconciliationHealthCheckTest {
         ClusterStatus.State state = input.status().state();
         List<Finding> findings = HealthChecks.evaluate(input);
         assertTrue(
-            findings.stream().noneMatch(found -> found.code() == FindingCode.HEALTH_UNKNOWN),
+            findings.stream()
+                .noneMatch(
+                    found ->
+                        found.code() == FindingCode.HEALTH_UNKNOWN
+                            && found.severity() != Severity.INFO),
             () -> folder + ": " + findings);
         if (state != ClusterStatus.State.CONVERGED && state != ClusterStatus.State.RECONCILING) {
           assertNotEquals(HealthState.HEALTHY, HealthState.of(findings), folder::toString);

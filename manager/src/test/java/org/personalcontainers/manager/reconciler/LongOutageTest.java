@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.plan.DeferredChange;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.step.StepResult;
 
 /** A fault that lasts for weeks causes very little load. */
@@ -19,7 +20,10 @@ final class LongOutageTest {
     fixture.becomeIdleLeader();
     fixture.hangingNode = Optional.of(ReconcilerFixture.PI3);
     DeferredChange.Reason off = new DeferredChange.Reason.Unreachable("powered off");
-    fixture.waiting = List.of(new DeferredChange("pool", Optional.of(ReconcilerFixture.PI3), off));
+    fixture.waiting =
+        List.of(
+            new DeferredChange(
+                PlanSubject.Kind.GLUSTER_POOL.unnamed(), Optional.of(ReconcilerFixture.PI3), off));
     fixture.reconciler.wake();
     clock.advance(600_000);
     assertTrue(fixture.passCount() > 80, "polls often at first, because the node may return soon");

@@ -11,6 +11,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.WriteLedger;
@@ -228,7 +229,9 @@ final class ReconcilerTest {
     fixture.waiting =
         List.of(
             new DeferredChange(
-                "pool", Optional.empty(), new DeferredChange.Reason.Prerequisite("a peer")));
+                PlanSubject.Kind.GLUSTER_POOL.unnamed(),
+                Optional.empty(),
+                new DeferredChange.Reason.Prerequisite("a peer")));
     fixture.reconciler.wake();
     clock.advance(ReconcileTiming.DEBOUNCE_MILLIS + 10);
     clock.advance(4_000);

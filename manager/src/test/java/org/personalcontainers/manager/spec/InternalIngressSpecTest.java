@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.stack.InternalIngressCheck;
 
 /** Tests how stacks follow {@code ingress.internal} in cluster.yml. */
 class InternalIngressSpecTest {
@@ -34,8 +35,10 @@ class InternalIngressSpecTest {
     assertTrue(newest.contains("entrypoints: " + name), newest);
   }
 
-  private void assertWarns(String text) throws InterruptedException {
-    assertTrue(fixture.warnings().contains(text), fixture.warnings());
+  private void assertMismatch(boolean outdated) {
+    assertEquals(
+        List.of(outdated),
+        fixture.ingressMismatches().stream().map(InternalIngressCheck.Mismatch::outdated).toList());
   }
 
   @Test
@@ -45,7 +48,7 @@ class InternalIngressSpecTest {
 
     fixture.applySpec(INTERNAL);
     assertEntryPoint("internal");
-    assertFalse(fixture.warnings().contains("stack tool"), fixture.warnings());
+    assertEquals(List.of(), fixture.ingressMismatches());
 
     fixture.applySpec("");
     assertEntryPoint("websecure");
@@ -76,7 +79,7 @@ class InternalIngressSpecTest {
     assertEquals(200, fixture.perform("tool", "rollback").status());
     assertEntryPoint("internal");
     assertTrue(fixture.storedRevisions("tool").getFirst().contains("image: old"));
-    assertFalse(fixture.warnings().contains("stack tool"), fixture.warnings());
+    assertEquals(List.of(), fixture.ingressMismatches());
   }
 
   @Test
@@ -87,7 +90,7 @@ class InternalIngressSpecTest {
 
     assertEquals(200, fixture.perform("tool", "start").status());
     assertEntryPoint("internal");
-    assertFalse(fixture.warnings().contains("stack tool"), fixture.warnings());
+    assertEquals(List.of(), fixture.ingressMismatches());
   }
 
   @Test
@@ -103,7 +106,7 @@ class InternalIngressSpecTest {
       String body = new String(fixture.perform("tool", action).body(), StandardCharsets.UTF_8);
       assertTrue(body.contains("may be public; to update them, run: pcctl stack deploy"), body);
     }
-    assertWarns("the ingress section of cluster.yml has changed since it was deployed");
+    assertMismatch(true);
   }
 
   @Test
@@ -126,7 +129,7 @@ class InternalIngressSpecTest {
     List<String> revisions = fixture.storedRevisions("registry");
     assertEquals(2, revisions.size());
     assertTrue(revisions.getFirst().contains("registry.old.example.org"), revisions.getFirst());
-    assertFalse(fixture.warnings().contains("stack registry"), fixture.warnings());
+    assertEquals(List.of(), fixture.ingressMismatches());
   }
 
   @Test
@@ -135,7 +138,7 @@ class InternalIngressSpecTest {
     fixture.deploy("tool", TOOL.formatted("internal"), Map.of());
     fixture.applySpec("");
     assertEntryPoint("internal");
-    assertWarns("the cluster has no internal entry point");
+    assertMismatch(false);
   }
 
   @Test

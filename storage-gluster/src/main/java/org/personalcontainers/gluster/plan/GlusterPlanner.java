@@ -5,6 +5,7 @@ import java.util.List;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.StorageSpec;
@@ -59,7 +60,7 @@ public final class GlusterPlanner implements ResourcePlanner {
       if (!input.spec().storage().volumes().containsKey(volume)
           && input.ledger().operations().runningOn(volume).isEmpty()) {
         builder.addWaiting(
-            "volume " + volume,
+            PlanSubject.Kind.VOLUME.named(volume),
             new Reason.Advisory(
                 input.ledger().operations().isPartlyDeleted(volume)
                     ? "the deletion of the volume did not finish, so its files may be partly deleted"

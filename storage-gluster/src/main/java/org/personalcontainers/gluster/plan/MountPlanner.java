@@ -13,6 +13,7 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -146,7 +147,7 @@ final class MountPlanner {
       MountStatus.Source source,
       List<NodeName> servers,
       Function<NodeStatus, Optional<Reason>> blocker) {
-    String subject = "mount of volume " + volume.name();
+    PlanSubject subject = PlanSubject.Kind.MOUNT.named(volume.name());
     return switch (status.mounts()) {
       case Fact.Unknown<SortedMap<HostPath, MountStatus>>(String reason) -> {
         builder.addWaiting(subject, status.node(), new Reason.Unknown(reason));
@@ -212,7 +213,9 @@ final class MountPlanner {
         (mountPoint, mount) -> {
           if (mount.source().equals(source) && !mountPoint.equals(volume.mount())) {
             builder.addWaiting(
-                "mount of volume " + volume.name(), node, mountedElsewhere(volume, mountPoint));
+                PlanSubject.Kind.MOUNT.named(volume.name()),
+                node,
+                mountedElsewhere(volume, mountPoint));
           }
         });
   }
@@ -256,7 +259,7 @@ final class MountPlanner {
 
   private void createTree(NodeName node, VolumeSpec volume) {
     builder.add(
-        "directory tree of volume " + volume.name(),
+        PlanSubject.Kind.DIRECTORY_TREE.named(volume.name()),
         new StorageStep.CreateDirectories(node, volume.name(), volume.mount(), volume.tree()));
   }
 

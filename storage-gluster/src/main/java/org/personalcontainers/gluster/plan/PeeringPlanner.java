@@ -7,6 +7,7 @@ import java.util.Set;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -21,7 +22,7 @@ import org.personalcontainers.core.step.WriteLedger;
  * Joins the nodes that host bricks into one trusted storage pool. An instance is used for one pass.
  */
 final class PeeringPlanner {
-  static final String SUBJECT = "gluster pool";
+  static final PlanSubject SUBJECT = PlanSubject.Kind.GLUSTER_POOL.unnamed();
 
   private final PlanningInput input;
   private final PoolView pool;

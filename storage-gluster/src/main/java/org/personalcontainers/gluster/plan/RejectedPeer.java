@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -24,7 +25,7 @@ record RejectedPeer(PlanningInput input, PoolView pool, PlanBuilder builder) {
    * Plans the reset if no information is lost by it; otherwise reports the fallback reason to the
    * operator.
    */
-  void planReset(String subject, NodeName node, Reason fallback) {
+  void planReset(PlanSubject subject, NodeName node, Reason fallback) {
     Optional<GlusterPool> nodeView = pool.view(node);
     Optional<SortedMap<VolumeName, GlusterVolume>> volumes =
         input.status(node).flatMap(status -> status.volumes().ifKnown());

@@ -6,6 +6,7 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.NodeName;
@@ -17,7 +18,7 @@ import org.personalcontainers.core.step.WriteLedger;
 
 /** Gives every node a key and a certificate for Gluster, and the cluster's TLS setting. */
 public final class StorageTlsPlanner implements ResourcePlanner {
-  static final String SUBJECT = "storage TLS";
+  static final PlanSubject SUBJECT = PlanSubject.Kind.STORAGE_TLS.unnamed();
 
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {

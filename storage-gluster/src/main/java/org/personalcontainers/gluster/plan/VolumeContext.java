@@ -10,6 +10,7 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -36,8 +37,8 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
    */
   private static final HostPath DEFAULT_BRICK_ROOT = new HostPath("/gluster/volumes");
 
-  String subject() {
-    return "volume " + spec.name();
+  PlanSubject subject() {
+    return PlanSubject.Kind.VOLUME.named(spec.name());
   }
 
   Optional<GlusterVolume> observed() {

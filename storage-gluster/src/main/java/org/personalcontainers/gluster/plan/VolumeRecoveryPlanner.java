@@ -9,6 +9,7 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.SurvivingBricks;
 import org.personalcontainers.core.spec.HostPath;
@@ -24,7 +25,7 @@ import org.personalcontainers.core.step.WriteLedger;
  * Reduces the volumes that lost their quorum to the surviving bricks, and detaches the lost peers.
  */
 record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder builder) {
-  private static final String SUBJECT = "gluster pool";
+  private static final PlanSubject SUBJECT = PlanSubject.Kind.GLUSTER_POOL.unnamed();
 
   /**
    * Returns whether no Gluster command may run yet. A lost node that returned before it is locked
@@ -164,7 +165,7 @@ record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     }
   }
 
-  private void addCommand(String subject, StorageStep step) {
+  private void addCommand(PlanSubject subject, StorageStep step) {
     pool.commandBlocker()
         .or(() -> pool.missingQuorum(step.node()))
         .ifPresentOrElse(
