@@ -1,5 +1,12 @@
 package org.personalcontainers.agent;
 
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentInfo;
+import org.personalcontainers.transport.agent.AgentRoute;
+import org.personalcontainers.gluster.host.BrickFileReader;
+import org.personalcontainers.agent.server.DockerEndpoints;
+import java.time.Instant;
+import org.personalcontainers.core.health.NodeHealth;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +29,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
-import org.personalcontainers.agent.docker.DockerVolumeEndpoint;
 import org.personalcontainers.agent.docker.DockerVolumeReader;
 import org.personalcontainers.agent.docker.IngressContainer;
 import org.personalcontainers.agent.doctor.DiagnosticsEndpoint;
@@ -30,8 +36,6 @@ import org.personalcontainers.agent.doctor.SupportFilesEndpoint;
 import org.personalcontainers.agent.exec.ExecEndpoint;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
-import org.personalcontainers.agent.health.BrickFileEndpoint;
-import org.personalcontainers.agent.health.HealthEndpoint;
 import org.personalcontainers.agent.health.MachineProbe;
 import org.personalcontainers.agent.health.ManagerHealthProbe;
 import org.personalcontainers.agent.health.NetworkDiagnostics;
@@ -59,17 +63,12 @@ import org.personalcontainers.agent.prometheus.PrometheusFiles;
 import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint;
 import org.personalcontainers.agent.server.AgentAuthorizer;
 import org.personalcontainers.agent.server.AgentAuthorizer.Permission;
-import org.personalcontainers.agent.server.AgentInfo;
 import org.personalcontainers.agent.server.AgentMetrics;
 import org.personalcontainers.agent.server.AgentRouter;
 import org.personalcontainers.agent.server.FenceCheckFilter;
-import org.personalcontainers.agent.server.IngressProbeEndpoint;
-import org.personalcontainers.agent.server.JoinTokenEndpoint;
 import org.personalcontainers.agent.server.ObservationEndpoint;
-import org.personalcontainers.agent.server.StackTaskEndpoint;
 import org.personalcontainers.agent.server.StepEndpoint;
 import org.personalcontainers.agent.server.StepRecorder;
-import org.personalcontainers.agent.server.SwarmResourceEndpoint;
 import org.personalcontainers.agent.status.HostConfigFingerprint;
 import org.personalcontainers.agent.status.StatusCollector;
 import org.personalcontainers.agent.status.StatusPoller;
@@ -380,110 +379,76 @@ final class Agent implements AutoCloseable {
     }
   }
 
-  private HealthEndpoint healthEndpoint() {
+  /** Each probe returns within a second, and does slow work in the background. */
+  private AgentRoute healthRoute() {
     Supplier<Fact<MachineHealth>> machine =
         new MachineProbe(
             paths.root(), host::brickRoots, new ProcessCommandRunner(List.of()), System::nanoTime);
-
-    Supplier<Fact<NetworkHealth>> network = networkMonitor;
-
     Supplier<Fact<StorageHealth>> storage =
         new StorageHealthProbe(
             paths.root(),
             gluster,
             () -> poller.latest().map(snapshot -> snapshot.observation().status()),
             this::wake);
-
-    return new HealthEndpoint(
-        BuildVersion.NUMBER,
-        machine,
-        network,
-        storage,
-        new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket())));
+    ManagerHealthProbe manager = new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket()));
+    return AgentRoute.of(AgentEndpoints.GET_HEALTH, _ -> new NodeHealth(
+                Instant.now(), BuildVersion.NUMBER, machine.get(), networkMonitor.get(), storage.get(), manager.get()));
   }
 
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {
-    ManagerMembershipProxy membership = new ManagerMembershipProxy(manager, paths.managerSocket());
-    ExecEndpoint exec = new ExecEndpoint(paths.dockerSocket());
-    RequestHandler ingressProbe =
-        new IngressProbeEndpoint(new IngressContainer(paths.dockerSocket()));
-    return doctorRoutes(metricsRoutes(new AgentRouter(authorizer)))
-        .route(Permission.EXECUTE, "POST /v1/exec", exec::start)
-        .route(Permission.EXECUTE, "POST /v1/exec/input", exec::input)
-        .route(Permission.OBSERVE, "GET /v1/node", request -> agentInfo())
-        .route(Permission.OBSERVE, "GET /v1/health", healthEndpoint())
-        .route(
-            Permission.OBSERVE,
-            "GET /v1/observation",
-            new ObservationEndpoint(fenceStore, poller, revokedKeys, authorizer))
-        .route(
-            Permission.OBSERVE,
-            "GET /v1/logs",
-            new LogEndpoint(paths.dockerSocket(), largeResponseLock))
-        .route(
-            Permission.OBSERVE,
-            "GET /v1/tasks",
-            new StackTaskEndpoint(paths.dockerSocket(), largeResponseLock))
-        .route(
-            Permission.OBSERVE,
-            "GET /v1/usage",
-            new UsageEndpoint(paths.root(), paths.dockerSocket()))
-        .route(
-            Permission.OBSERVE,
-            "GET /v1/docker-volumes",
-            new DockerVolumeEndpoint(new DockerVolumeReader(paths.dockerSocket())))
-        .route(Permission.OBSERVE, "GET " + DirectorySpace.PATH, new DirectorySpaceEndpoint())
-        .route(
-            Permission.OBSERVE,
-            "GET " + DirectoryContents.PATH,
-            new DirectoryContentsEndpoint(host))
-        .route(
-            Permission.OBSERVE,
-            "GET /v1/resources",
-            new SwarmResourceEndpoint(paths.dockerSocket(), largeResponseLock))
-        .route(
-            Permission.ROUTES,
-            "GET /v1/routes",
-            RoutingSnapshotEndpoint.forDaemon(paths.dockerSocket(), largeResponseLock))
-        .route(Permission.EXECUTE, "POST /v1/steps", new StepEndpoint(jobs, clock, STEP_TIMEOUT))
-        .route(Permission.EXECUTE, "POST /v1/uploads", uploads)
-        .route(Permission.EXECUTE, "GET " + ProbeResponse.PATH, ingressProbe)
-        .route(Permission.EXECUTE, "GET /v1/join-token", new JoinTokenEndpoint(docker))
-        .route(Permission.EXECUTE, "POST " + RegistryRequest.PATH, this::registry)
-        .route(Permission.OBSERVE, "GET /v1/join-requests", joinService::handleOperatorRequest)
-        .route(Permission.BOOTSTRAP, "POST /v1/manager", manager)
-        .route(
-            Permission.EXECUTE, "POST /v1/membership", new FenceCheckFilter(fenceStore, membership))
-        .route(
-            Permission.EXECUTE,
-            "DELETE /v1/membership",
-            new FenceCheckFilter(fenceStore, request -> manager.stop()))
-        .route(Permission.ADMIT, "GET /v1/bootstrap-candidates", joinService::handleManagerRequest)
-        .route(Permission.ADMIT, "POST /v1/claims", joinService::handleManagerRequest)
-        .route(Permission.ADMIT, "POST /v1/admissions", joinService::handleManagerRequest);
+    Path socket = paths.dockerSocket();
+    CommandRunner runner = new ProcessCommandRunner(List.of());
+    ExecEndpoint exec = new ExecEndpoint(socket);
+    DockerEndpoints swarm = new DockerEndpoints(socket, largeResponseLock);
+    FenceCheckFilter fenced = new FenceCheckFilter(fenceStore);
+    return new AgentRouter(authorizer)
+        .add(Permission.OBSERVE,
+            AgentRoute.of(AgentEndpoints.GET_NODE, _ -> agentInfo()),
+            new ObservationEndpoint(fenceStore, poller, revokedKeys, authorizer).route(),
+            healthRoute(),
+            new UsageEndpoint(paths.root(), socket).route(),
+            new LogEndpoint(socket, largeResponseLock).route(),
+            AgentRoute.of(AgentEndpoints.LIST_STACK_TASKS, swarm::stackTasks),
+            AgentRoute.of(AgentEndpoints.LIST_NODE_TASKS, swarm::nodeTasks),
+            AgentRoute.of(AgentEndpoints.LIST_RESOURCES, swarm::resources),
+            AgentRoute.of(AgentEndpoints.LIST_DOCKER_VOLUMES, swarm::volumes),
+            DirectorySpaceEndpoint.route(),
+            new DirectoryContentsEndpoint(host).route(),
+            AgentRoute.of(AgentEndpoints.LIST_JOIN_REQUESTS, _ -> joinService.joinRequests()))
+        .add(Permission.EXECUTE,
+            new StepEndpoint(jobs, clock, STEP_TIMEOUT).route(),
+            AgentRoute.of(AgentEndpoints.GET_JOIN_TOKEN, this::joinToken),
+            new AgentRoute(AgentEndpoints.EXEC, exec::start),
+            AgentRoute.of(AgentEndpoints.SEND_EXEC_INPUT, exec::input),
+            AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, (_, request) -> registry(request)),
+            AgentRoute.of(AgentEndpoints.PROBE_INTERNAL_INGRESS, swarm::probeInternalIngress),
+            uploads.route(),
+            AgentRoute.of(AgentEndpoints.READ_BRICK_FILES, (_, query) -> BrickFileReader.read(paths.root(), runner, query)),
+            AgentRoute.of(AgentEndpoints.GET_SUPPORT_FILES, _ -> new SupportFilesEndpoint(runner).collect()),
+            fenced.wrap(new ManagerMembershipProxy(manager, paths.managerSocket()).route()),
+            fenced.wrap(AgentRoute.of(AgentEndpoints.STOP_MANAGER, _ -> manager.stop())))
+        .add(Permission.ROUTES,
+            RoutingSnapshotEndpoint.forDaemon(socket, largeResponseLock).route(),
+            new ScrapeTargetEndpoint(socket, largeResponseLock).route())
+        .add(Permission.METRICS,
+            new AgentRoute(AgentEndpoints.GET_METRICS, new AgentMetrics(recorder, jobs, poller)::handle),
+            new DockerMetricsEndpoint(paths.dockerMetricsSocket()).route())
+        .add(Permission.DIAGNOSE, diagnosticsRoute(runner))
+        .add(Permission.BOOTSTRAP, AgentRoute.of(AgentEndpoints.START_MANAGER, _ -> manager.start()))
+        .add(Permission.ADMIT,
+            AgentRoute.of(AgentEndpoints.GET_BOOTSTRAP_CANDIDATES, _ -> joinService.local().candidates()),
+            AgentRoute.of(AgentEndpoints.CLAIM, (_, request) -> joinService.claim(request)),
+            AgentRoute.of(AgentEndpoints.ADMIT, (_, admission) -> joinService.local().admit(admission)));
   }
 
-  private AgentRouter doctorRoutes(AgentRouter router) {
-    CommandRunner runner = new ProcessCommandRunner(List.of());
+  private AgentRoute diagnosticsRoute(CommandRunner runner) {
     DiagnosticsEndpoint.Sources sources =
         new DiagnosticsEndpoint.Sources(
             this::currentStatus,
             hostFacts::collect,
             joinService::isMember,
             () -> new NetworkDiagnostics(node, networkMonitor, paths.dockerSocket(), runner));
-    return router
-        .route(
-            Permission.DIAGNOSE,
-            "POST /v1/diagnostics",
-            new DiagnosticsEndpoint(node, paths.root(), runner, sources))
-        .route(
-            Permission.EXECUTE,
-            "GET /v1/support-files",
-            request -> new SupportFilesEndpoint(runner).handle(request))
-        .route(
-            Permission.EXECUTE,
-            "POST " + BrickFileReport.PATH,
-            request -> new BrickFileEndpoint(paths.root()).handle(request));
+    return new DiagnosticsEndpoint(node, paths.root(), runner, sources).route();
   }
 
   private NodeStatus currentStatus() {
@@ -498,38 +463,22 @@ final class Agent implements AutoCloseable {
     return NodeStatus.builder(node).build();
   }
 
-  private AgentRouter metricsRoutes(AgentRouter router) {
-    return router
-        .route(Permission.METRICS, "GET /metrics", new AgentMetrics(recorder, jobs, poller))
-        .route(
-            Permission.METRICS,
-            "GET " + DockerMetricsEndpoint.PATH,
-            new DockerMetricsEndpoint(paths.dockerMetricsSocket()))
-        .route(
-            Permission.ROUTES,
-            "GET " + ScrapeTargetEndpoint.PATH,
-            new ScrapeTargetEndpoint(paths.dockerSocket(), largeResponseLock));
+  private SwarmJoinTokenMessage joinToken(ServerRequest request) throws IOException {
+    Fact<JoinToken> token = docker.joinToken(request.require(AgentEndpoints.SWARM), request.require(AgentEndpoints.ROLE));
+    return new SwarmJoinTokenMessage(AgentRoute.known(token).value());
   }
 
-  private ServerResponse registry(ServerRequest request) {
-    try {
-      RegistryRequest decoded = JsonCodec.of(RegistryRequest.class).read(request.body());
-      RegistryResponse response = docker.execute(decoded);
-      if (decoded instanceof RegistryRequest.ShareInspection) {
-        // The result changes the errors of tasks.
-        wake();
-      }
-      return ServerResponse.json(JsonCodec.of(RegistryResponse.class).write(response));
-    } catch (DecodeException e) {
-      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid registry request");
+  private RegistryResponse registry(RegistryRequest request) {
+    RegistryResponse response = docker.execute(request);
+    if (request instanceof RegistryRequest.ShareInspection) {
+      // The result changes the errors of tasks.
+      wake();
     }
+    return response;
   }
 
-  private ServerResponse agentInfo() {
-    AgentInfo info =
-        new AgentInfo(
-            node, BuildVersion.NUMBER, instanceId, fenceStore.highest(), fenceStore.problem());
-    return ServerResponse.json(JsonCodec.of(AgentInfo.class).write(info));
+  private AgentInfo agentInfo() {
+    return new AgentInfo(node, BuildVersion.NUMBER, instanceId, fenceStore.highest(), fenceStore.problem());
   }
 
   /** Returns the loopback address of the TLS port that managers connect to. */

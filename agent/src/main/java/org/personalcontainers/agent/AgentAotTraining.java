@@ -12,20 +12,21 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
-import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
-import org.personalcontainers.transport.join.JoinCodecs;
-import org.personalcontainers.transport.join.PreBootstrapState;
+import org.personalcontainers.transport.join.JoinCandidate;
 
 /**
  * The training run that builds the JVM's AOT cache. It runs the agent as a cluster member in a
@@ -85,14 +86,16 @@ public final class AgentAotTraining {
         BoundedHttpClient client = BoundedHttpClient.unix(paths.socket());
         BoundedHttpClient traefik =
             BoundedHttpClient.unix(paths.ingress().resolve("docker.sock"))) {
-      client.get("/v1/node", TIMEOUT);
-      client.get("/v1/usage", TIMEOUT);
+      client.call(AgentEndpoints.GET_NODE.call(), TIMEOUT);
+      client.call(AgentEndpoints.GET_USAGE.call(), TIMEOUT);
       traefik.get("/v1.44/services", TIMEOUT);
       try (BoundedHttpClient manager = admitAndConnect(client, agent.loopbackAddress())) {
-        requireOk(manager.get("/v1/observation?epoch=1&term=1&revision=1", TIMEOUT));
-        requireOk(manager.call("POST", "/v1/steps", stepRequest(), TIMEOUT));
-        manager.get("/v1/observation?epoch=1&term=1&revision=1&wait=1&hash=none", TIMEOUT);
-        requireOk(manager.get("/v1/logs?stack=training&services=web", TIMEOUT));
+        var observe = AgentEndpoints.fenced(AgentEndpoints.OBSERVE, new Fence(1, 1, 1));
+        manager.call(observe, TIMEOUT).orThrow();
+        manager.call(AgentEndpoints.RUN_STEP.call(), stepRequest(), TIMEOUT).orThrow();
+        manager.call(observe.with(ApiParameters.WAIT, 1L), TIMEOUT);
+        var logs = AgentEndpoints.GET_LOGS.with(ApiParameters.STACK, new StackName("training"));
+        manager.call(logs.with(AgentEndpoints.SERVICES, "web"), TIMEOUT).orThrow();
       }
       runDockerCommands(new DockerApiClient(paths.dockerSocket(), TIMEOUT));
     }
@@ -109,21 +112,10 @@ public final class AgentAotTraining {
   private static BoundedHttpClient admitAndConnect(
       BoundedHttpClient client, InetSocketAddress address) throws IOException {
     AotTrainingStubManager manager = new AotTrainingStubManager(NODE);
-    PreBootstrapState candidates =
-        JoinCodecs.PRE_BOOTSTRAP_STATE.read(
-            requireOk(client.get("/v1/bootstrap-candidates", TIMEOUT)).body());
-    byte[] admission =
-        JoinCodecs.ADDRESSED_ADMISSION.write(manager.admission(candidates.self().key()));
-    requireOk(client.call("POST", "/v1/admissions", admission, TIMEOUT));
+    JoinCandidate self =
+        client.send(AgentEndpoints.GET_BOOTSTRAP_CANDIDATES.call(), TIMEOUT).self();
+    client.send(AgentEndpoints.ADMIT.call(manager.admission(self.key())), TIMEOUT);
     return manager.connect(address);
-  }
-
-  private static ClientResponse requireOk(ClientResponse response) throws IOException {
-    if (response.status() != 200) {
-      String text = new String(response.body(), StandardCharsets.UTF_8);
-      throw new IOException("the agent returned HTTP " + response.status() + ": " + text);
-    }
-    return response;
   }
 
   private static byte[] stepRequest() {

@@ -1,5 +1,9 @@
 package org.personalcontainers.agent;
 
+import org.personalcontainers.transport.agent.AgentRoute;
+import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.transport.join.BootstrapReservationRequest;
+import org.personalcontainers.transport.join.BootstrapReservationResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,9 +67,7 @@ final class JoinService implements AutoCloseable {
   private record JoinSession(
       JoinFileLoader.Result joinFile,
       JoinCoordinator coordinator,
-      SortedMap<String, RequestHandler> publicRoutes,
-      SortedMap<String, RequestHandler> operatorRoutes,
-      SortedMap<String, RequestHandler> managerRoutes) {}
+      List<AgentRoute> publicRoutes, LocalJoinEndpoints local) {}
 
   /**
    * Creates the service.
@@ -108,14 +110,7 @@ final class JoinService implements AutoCloseable {
             revokedKeys,
             log);
     JoinCoordinator coordinator = JoinCoordinator.open(config, validFile(joinFile));
-    LocalJoinEndpoints localEndpoints = coordinator.localEndpoints();
-    return new JoinSession(
-        joinFile,
-        coordinator,
-        coordinator.joinEndpoints().handlers(),
-        localEndpoints.forUsers(this::swarmManagers),
-        localEndpoints.forManager(
-            () -> manager.enableAndStart().map(error -> error.message() + "; " + error.remedy())));
+    return new JoinSession(joinFile, coordinator, coordinator.joinEndpoints().routes(), coordinator.localEndpoints());
   }
 
   /**
@@ -242,9 +237,7 @@ final class JoinService implements AutoCloseable {
     return rateLimiter.wrap(
         request ->
             request.peer() instanceof RemotePeer.Unauthenticated
-                ? Optional.ofNullable(session.publicRoutes().get(routeKey(request)))
-                    .orElse(memberHandler)
-                    .handle(request)
+                ? AgentRoute.dispatch(session.publicRoutes(), memberHandler).handle(request)
                 : memberHandler.handle(request));
   }
 
@@ -252,28 +245,17 @@ final class JoinService implements AutoCloseable {
    * Reloads join.yml first, because an operator who has just written it runs the next command
    * immediately.
    */
-  ServerResponse handleOperatorRequest(ServerRequest request) throws InterruptedException {
+  BootstrapMessages.Candidates joinRequests() {
     reloadJoinFile();
-    return dispatch(session.operatorRoutes(), request);
+    return local().joinRequests(this::swarmManagers);
   }
 
-  ServerResponse handleManagerRequest(ServerRequest request) throws InterruptedException {
-    return dispatch(session.managerRoutes(), request);
+  BootstrapReservationResult claim(BootstrapReservationRequest request) throws InterruptedException {
+    return local().claim(request, () -> manager.enableAndStart().map(error -> error.message() + "; " + error.remedy()));
   }
 
-  private static ServerResponse dispatch(
-      SortedMap<String, RequestHandler> handlers, ServerRequest request)
-      throws InterruptedException {
-    return Optional.ofNullable(handlers.get(routeKey(request)))
-        .orElse(
-            _ ->
-                ServerResponse.error(
-                    ErrorCode.UNKNOWN_ENDPOINT, "no such endpoint: " + routeKey(request)))
-        .handle(request);
-  }
-
-  private static String routeKey(ServerRequest request) {
-    return request.method() + " " + request.path();
+  LocalJoinEndpoints local() {
+    return session.local();
   }
 
   @Override

@@ -11,26 +11,22 @@ import java.util.Objects;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.transport.disk.FileStorage;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.http.AgentErrorException;
 
 /**
- * Controls the systemd unit of this node's manager. POST /v1/manager only starts the unit, so after
- * an abandoned bootstrap it is gone at the next boot. The unit is enabled once the manager belongs
- * to a cluster.
+ * Controls the systemd unit of this node's manager. A bootstrap only starts the unit, so after an
+ * abandoned bootstrap it is gone at the next boot. The unit is enabled once the manager belongs to
+ * a cluster.
  */
-final class ManagerUnit implements RequestHandler {
+final class ManagerUnit {
   private static final String PACKAGE = "personal-containers-manager";
   private static final String UNIT = PACKAGE + ".service";
 
   /** The manager notifies systemd when its sockets are open. A slow machine needs minutes. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-  private static final JsonCodec<ApiError> ERROR_CODEC = JsonCodec.of(ApiError.class);
 
   /** The agent's package only recommends the manager's package. */
   private static final ApiError NOT_INSTALLED =
@@ -55,9 +51,8 @@ final class ManagerUnit implements RequestHandler {
     this.unitsChanged = unitsChanged;
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) {
-    return toResponse(systemctl("start"));
+  NoBody start() throws AgentErrorException {
+    return requireSuccess(systemctl("start"));
   }
 
   /**
@@ -87,14 +82,16 @@ final class ManagerUnit implements RequestHandler {
   }
 
   /** Stops and disables the unit. */
-  ServerResponse stop() {
-    return toResponse(systemctl("disable", "--now").filter(cause -> !cause.equals(NOT_INSTALLED)));
+  NoBody stop() throws AgentErrorException {
+    return requireSuccess(
+        systemctl("disable", "--now").filter(cause -> !cause.equals(NOT_INSTALLED)));
   }
 
-  static ServerResponse toResponse(Optional<ApiError> error) {
-    return error
-        .map(cause -> ServerResponse.json(503, ERROR_CODEC.write(cause)))
-        .orElseGet(ServerResponse::noContent);
+  static NoBody requireSuccess(Optional<ApiError> error) throws AgentErrorException {
+    if (error.isPresent()) {
+      throw new AgentErrorException(error.get());
+    }
+    return NoBody.INSTANCE;
   }
 
   private Optional<ApiError> systemctl(String subcommand, String... options) {

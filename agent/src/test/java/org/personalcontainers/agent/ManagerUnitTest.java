@@ -14,8 +14,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -47,8 +50,8 @@ class ManagerUnitTest {
 
   /** An abandoned bootstrap must not leave a manager enabled. */
   @Test
-  void startRequestDoesNotEnableUnit() {
-    assertEquals(ServerResponse.noContent().status(), unit().handle(START).status());
+  void startRequestDoesNotEnableUnit() throws IOException {
+    assertEquals(NoBody.INSTANCE, unit().start());
     List<String> start = List.of("systemctl", "start", "personal-containers-manager.service");
     assertEquals(List.of(start), commands);
   }
@@ -70,7 +73,7 @@ class ManagerUnitTest {
    * starting at boot.
    */
   @Test
-  void membershipCommandEnablesUnitOnce() throws IOException {
+  void membershipCommandEnablesUnitOnce() throws Exception {
     Path socket = directory.resolve("manager.sock");
     try (BoundedHttpServer _ =
         BoundedHttpServer.unix(
@@ -78,7 +81,7 @@ class ManagerUnitTest {
             PosixFilePermissions.fromString("rw-------"),
             ServerLimits.forDaemon(),
             _ -> ServerResponse.text(200, "ok"))) {
-      ManagerMembershipProxy membership = new ManagerMembershipProxy(unit(), socket);
+      AgentRoute membership = new ManagerMembershipProxy(unit(), socket).route();
       assertEquals(200, membership.handle(START).status());
       assertTrue(commands.getFirst().contains("enable"), commands.toString());
       commands.clear();
@@ -90,7 +93,7 @@ class ManagerUnitTest {
 
   /** Referring to the journal would not help, because the unit does not exist. */
   @Test
-  void reportsMissingPackageAndStopSucceeds() {
+  void reportsMissingPackageAndStopSucceeds() throws Exception {
     ManagerUnit unit =
         new ManagerUnit(
             (_, argv, _) ->
@@ -100,12 +103,13 @@ class ManagerUnitTest {
             directory.resolve("enabled-link"),
             () -> {});
 
-    ServerResponse response = unit.handle(START);
+    ServerResponse response =
+        AgentRoute.of(AgentEndpoints.START_MANAGER, _ -> unit.start()).handle(START);
 
     assertEquals(503, response.status());
     assertEquals(
         "personal-containers-manager is not installed",
         JsonCodec.of(ApiError.class).read(response.body()).message());
-    assertEquals(ServerResponse.noContent().status(), unit.stop().status());
+    assertEquals(NoBody.INSTANCE, unit.stop());
   }
 }

@@ -72,8 +72,7 @@ final class RegistryTest extends ShopStackFixture {
 
   @Test
   void loginOfRegistryStackFollowsItsPasswordAndEndsWithIt() {
-    RegistryController leader =
-        new RegistryController(fixture.apiFixture().context(), this::respond);
+    RegistryController leader = new RegistryController(fixture.apiFixture().context());
     fixture.run("stack", "deploy", "registry", "--set=DOMAIN=example.org", "--no-wait");
     leader.runPass();
     RegistryCredential generated = stored().getFirst();
@@ -131,8 +130,8 @@ final class RegistryTest extends ShopStackFixture {
     fixture.run("app", "deploy", "shop:1.0.0", "--internal", "--auto-update", "notify");
     var newest =
         new RegistryResponse.Latest(new ImageReference("shop:1.1.0@sha256:" + "a".repeat(64)));
-    var controller =
-        new ImageUpdateController(fixture.apiFixture().context(), (_, _) -> newest, new Random(1));
+    fixture.apiFixture().setRegistryGateway((_, _) -> newest);
+    var controller = new ImageUpdateController(fixture.apiFixture().context(), new Random(1));
     controller.runPass();
     fixture.apiFixture().advanceClock(Duration.ofMinutes(1));
     controller.runPass();
@@ -154,8 +153,7 @@ final class RegistryTest extends ShopStackFixture {
   void leaderAppliesEachChangeOnceAndInspectsFailedImage() throws IOException {
     fixture.run("stack", "deploy", shop(), "--yes");
     reportService(ServiceStatus.Rollout.STEADY, 0, "cannot pull image shop:1: ...", 5);
-    RegistryController controller =
-        new RegistryController(fixture.apiFixture().context(), this::respond);
+    RegistryController controller = new RegistryController(fixture.apiFixture().context());
     controller.runPass();
     login(PASSWORD, "docker.io");
     requests.clear();

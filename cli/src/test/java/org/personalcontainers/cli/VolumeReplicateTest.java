@@ -20,6 +20,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectoryContents;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -50,7 +51,7 @@ final class VolumeReplicateTest {
             true,
             List.of("blog_web"));
     return ServerResponse.json(
-        request.path().equals(DirectorySpace.PATH)
+        request.path().equals(AgentEndpoints.GET_DIRECTORY_SPACE.path())
             ? JsonCodec.of(DirectorySpace.class).write(new DirectorySpace(0, freeBytes))
             : JsonCodec.of(DirectoryContents.class).write(contents));
   }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
@@ -22,6 +23,8 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -33,7 +36,6 @@ import org.personalcontainers.transport.join.AdmissionDelivery;
 import org.personalcontainers.transport.join.BootstrapReservationResult;
 import org.personalcontainers.transport.join.JoinAdmission;
 import org.personalcontainers.transport.join.JoinCandidate;
-import org.personalcontainers.transport.join.JoinCodecs;
 import org.personalcontainers.transport.join.JoiningNode;
 import org.personalcontainers.transport.join.NodePublicKey;
 import org.personalcontainers.transport.join.PreBootstrapState;
@@ -79,17 +81,16 @@ final class StubAgent implements AutoCloseable {
   }
 
   private ServerResponse handle(ServerRequest request) throws InterruptedException {
-    return switch (request.path()) {
-      case "/v1/bootstrap-candidates" ->
-          ServerResponse.json(JoinCodecs.PRE_BOOTSTRAP_STATE.write(preBootstrapState()));
-      case "/v1/claims" ->
-          ServerResponse.json(
-              JoinCodecs.CLAIM_NODES_RESULT.write(new BootstrapReservationResult.AllGranted()));
-      case "/v1/admissions" -> handleAdmission(request);
-      case "/v1/observation" -> handleObserve(request);
-      case "/v1/steps" -> handleStep();
-      default -> ServerResponse.error(ErrorCode.NOT_FOUND, "not supported by the stub agent");
-    };
+    List<AgentRoute> routes =
+        List.of(
+            AgentRoute.of(AgentEndpoints.GET_BOOTSTRAP_CANDIDATES, _ -> preBootstrapState()),
+            AgentRoute.of(AgentEndpoints.CLAIM, _ -> new BootstrapReservationResult.AllGranted()),
+            AgentRoute.of(AgentEndpoints.ADMIT, (_, addressed) -> admit(addressed.admission())),
+            new AgentRoute(AgentEndpoints.OBSERVE, this::handleObserve),
+            AgentRoute.of(AgentEndpoints.RUN_STEP, _ -> handleStep()));
+    ServerResponse unknown =
+        ServerResponse.error(ErrorCode.NOT_FOUND, "not supported by the stub agent");
+    return AgentRoute.dispatch(routes, _ -> unknown).handle(request);
   }
 
   private PreBootstrapState preBootstrapState() {
@@ -101,18 +102,17 @@ final class StubAgent implements AutoCloseable {
         Optional.empty(), Optional.empty(), pendingNode, Optional.empty(), List.of(), List.of());
   }
 
-  private ServerResponse handleAdmission(ServerRequest request) {
-    JoinAdmission admission = JoinCodecs.ADDRESSED_ADMISSION.read(request.body()).admission();
+  private AdmissionDelivery admit(JoinAdmission admission) {
     identity =
         identity.withCertificate(
             CertificatePemCodec.decode(admission.certificate()),
             CertificatePemCodec.decode(admission.ca()));
-    return ServerResponse.json(JoinCodecs.DELIVERY.write(new AdmissionDelivery.Joined()));
+    return new AdmissionDelivery.Joined();
   }
 
   /** Nothing changes on this node, so a long poll always times out. */
   private ServerResponse handleObserve(ServerRequest request) throws InterruptedException {
-    if (request.query().containsKey("wait")) {
+    if (request.query(ApiParameters.WAIT).isPresent()) {
       Thread.sleep(LONG_POLL);
       return ServerResponse.noContent();
     }
@@ -135,10 +135,9 @@ final class StubAgent implements AutoCloseable {
         .build();
   }
 
-  private ServerResponse handleStep() {
+  private StepResult handleStep() {
     stepReceived.countDown();
-    return ServerResponse.json(
-        AgentProtocol.write(new StepResult.Retry("this is an AOT training run")));
+    return new StepResult.Retry("this is an AOT training run");
   }
 
   @Override

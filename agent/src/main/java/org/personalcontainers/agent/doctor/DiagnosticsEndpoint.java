@@ -9,29 +9,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.personalcontainers.agent.health.NetworkDiagnostics;
-import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.doctor.DiagnosticCheck;
 import org.personalcontainers.core.doctor.DiagnosticReport;
 import org.personalcontainers.core.doctor.DiagnosticRequest;
 import org.personalcontainers.core.doctor.HostChecks;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.health.DiagnosticResult;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 
 /**
- * {@code POST /v1/diagnostics}: runs the host checks and the active probes in parallel. Without a
- * {@link DiagnosticRequest} in the body, it checks what the node itself knows about the cluster.
+ * Runs the host checks and the active probes in parallel. Without a {@link DiagnosticRequest} in
+ * the body, it checks what the node itself knows about the cluster.
  */
-public final class DiagnosticsEndpoint implements RequestHandler {
+public final class DiagnosticsEndpoint {
   private static final Duration VOLUME_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration DNS_TIMEOUT = Duration.ofSeconds(6);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(22);
@@ -61,19 +57,16 @@ public final class DiagnosticsEndpoint implements RequestHandler {
     this.volumes = new VolumeWriteProbe(node, root, runner, VOLUME_TIMEOUT);
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) {
-    try {
-      Optional<DiagnosticRequest> expected =
-          Optional.of(request.body())
-              .filter(body -> body.length > 0)
-              .map(JsonCodec.of(DiagnosticRequest.class)::read);
-      return ServerResponse.json(
-          JsonCodec.of(DiagnosticReport.class)
-              .write(new DiagnosticReport(List.of(node), run(expected))));
-    } catch (DecodeException e) {
-      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid request body: " + e.getMessage());
-    }
+  public AgentRoute route() {
+    return AgentRoute.of(
+        AgentEndpoints.RUN_DIAGNOSTICS,
+        request -> {
+          Optional<DiagnosticRequest> expected =
+              request.body().length == 0
+                  ? Optional.empty()
+                  : Optional.of(request.body(AgentEndpoints.RUN_DIAGNOSTICS));
+          return new DiagnosticReport(List.of(node), run(expected));
+        });
   }
 
   private List<DiagnosticResult> run(Optional<DiagnosticRequest> request) {

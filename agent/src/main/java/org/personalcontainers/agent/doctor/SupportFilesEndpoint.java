@@ -10,17 +10,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.personalcontainers.core.doctor.SecretRedactor;
 import org.personalcontainers.core.doctor.SupportFiles;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
 
 /**
- * {@code GET /v1/support-files}: returns the redacted output of a fixed list of commands. None of
- * them reads a key, the state of the manager, or the environment or output of a container.
+ * Returns the redacted output of a fixed list of commands. None of them reads a key, the state of
+ * the manager, or the environment or output of a container.
  */
-public record SupportFilesEndpoint(CommandRunner runner) implements RequestHandler {
+public record SupportFilesEndpoint(CommandRunner runner) {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
   private static final int MAX_FILE_CHARS = 100_000;
   private static final String JOURNAL =
@@ -48,8 +44,7 @@ public record SupportFilesEndpoint(CommandRunner runner) implements RequestHandl
           Map.entry("swarm.txt", "docker node ls; docker service ls"),
           Map.entry("gluster.txt", "gluster peer status; gluster volume info"));
 
-  @Override
-  public ServerResponse handle(ServerRequest request) {
+  public SupportFiles collect() {
     SecretRedactor redactor = new SecretRedactor(List.of());
     Map<String, CompletableFuture<String>> outputs = new TreeMap<>();
     COMMANDS.forEach(
@@ -59,7 +54,7 @@ public record SupportFilesEndpoint(CommandRunner runner) implements RequestHandl
                 CompletableFuture.supplyAsync(() -> run(command), Thread::startVirtualThread)));
     SortedMap<String, String> files = new TreeMap<>();
     outputs.forEach((name, output) -> files.put(name, redactor.redact(output.join())));
-    return ServerResponse.json(JsonCodec.large(SupportFiles.class).write(new SupportFiles(files)));
+    return new SupportFiles(files);
   }
 
   private String run(String command) {

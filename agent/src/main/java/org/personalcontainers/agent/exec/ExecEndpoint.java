@@ -12,25 +12,23 @@ import java.util.function.IntConsumer;
 import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.agent.docker.DockerExec;
 import org.personalcontainers.core.api.AgentExecRequest;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.ExecEvent;
 import org.personalcontainers.core.api.ExecInput;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.ProcessCommandRunner;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.http.AgentErrorException;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
-/** Handles POST /v1/exec and POST /v1/exec/input. A session lasts as long as its stream. */
+/** Runs commands in containers. A session lasts as long as its stream. */
 public final class ExecEndpoint {
   /** Each session takes two of the 16 connections that a manager can open to this agent. */
   static final int MAX_SESSIONS = 5;
 
   private static final Duration DOCKER_TIMEOUT = Duration.ofSeconds(10);
 
-  private final JsonCodec<AgentExecRequest> requests = JsonCodec.of(AgentExecRequest.class);
-  private final JsonCodec<ExecInput> inputs = JsonCodec.of(ExecInput.class);
-  private final JsonCodec<ExecInput.Result> results = JsonCodec.of(ExecInput.Result.class);
   private final Map<String, ExecSession> sessions = new ConcurrentHashMap<>();
   private final Semaphore slots = new Semaphore(MAX_SESSIONS);
   private final DockerApiClient docker;
@@ -76,13 +74,9 @@ public final class ExecEndpoint {
 
   /** Runs a command and streams its events. */
   public ServerResponse start(ServerRequest request) {
-    try {
-      AgentExecRequest parsed = requests.read(request.body());
-      return ServerResponse.stream(
-          "text/event-stream", ExecEvent.MAX_STALL, out -> stream(parsed, out));
-    } catch (DecodeException e) {
-      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid request: " + e.getMessage());
-    }
+    AgentExecRequest parsed = request.body(AgentEndpoints.EXEC);
+    return ServerResponse.stream(
+        "text/event-stream", ExecEvent.MAX_STALL, out -> stream(parsed, out));
   }
 
   private void stream(AgentExecRequest request, OutputStream out)
@@ -118,17 +112,13 @@ public final class ExecEndpoint {
     }
   }
 
-  /** Passes a message to the session that the parameter "session" names. */
-  public ServerResponse input(ServerRequest request) throws InterruptedException {
-    ExecSession session = sessions.get(request.query().getOrDefault("session", ""));
+  /** Passes a message to a session. */
+  public ExecInput.Result input(ServerRequest request, ExecInput input)
+      throws IOException, InterruptedException {
+    ExecSession session = sessions.get(request.require(ApiParameters.EXEC_SESSION));
     if (session == null) {
-      return ServerResponse.error(ErrorCode.NOT_FOUND, "the exec session has ended");
+      throw new AgentErrorException(ErrorCode.NOT_FOUND, "the exec session has ended");
     }
-    try {
-      boolean accepted = session.accept(inputs.read(request.body()));
-      return ServerResponse.json(results.write(new ExecInput.Result(accepted)));
-    } catch (DecodeException | IllegalArgumentException e) {
-      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid input: " + e.getMessage());
-    }
+    return new ExecInput.Result(session.accept(input));
   }
 }

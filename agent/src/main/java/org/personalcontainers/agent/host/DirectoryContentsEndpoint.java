@@ -8,39 +8,31 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.status.DirectoryContents;
 import org.personalcontainers.gluster.host.BrickFileWalker;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
+import org.personalcontainers.transport.http.AgentErrorException;
 
-/** Handles GET /v1/directory-contents, which summarizes the directory of a local volume. */
-public record DirectoryContentsEndpoint(LinuxHost host) implements RequestHandler {
+/** Summarizes the directory of a local volume. */
+public record DirectoryContentsEndpoint(LinuxHost host) {
   private static final Duration TIME_LIMIT = Duration.ofSeconds(3);
 
-  @Override
-  public ServerResponse handle(ServerRequest request) {
-    try {
-      HostPath path = new HostPath(request.query().getOrDefault("path", ""));
-      if (host.brickRoots().values().stream().flatMap(List::stream).noneMatch(path::isBelow)) {
-        return ServerResponse.error(ErrorCode.NOT_FOUND, path + " does not belong to a volume");
-      }
-      Counter counter = new Counter();
-      BrickFileWalker.walk(Path.of(path.value()), counter);
-      DirectoryContents contents =
-          new DirectoryContents(
-              counter.files,
-              counter.bytes,
-              counter.lastChange,
-              counter.complete,
-              host.usersOf(path));
-      return ServerResponse.json(JsonCodec.of(DirectoryContents.class).write(contents));
-    } catch (IOException | InvalidValueException e) {
-      return ServerResponse.error(ErrorCode.UNAVAILABLE, String.valueOf(e.getMessage()));
+  public AgentRoute route() {
+    return AgentRoute.of(
+        AgentEndpoints.GET_DIRECTORY_CONTENTS,
+        request -> read(request.require(AgentEndpoints.DIRECTORY)));
+  }
+
+  private DirectoryContents read(HostPath path) throws IOException {
+    if (host.brickRoots().values().stream().flatMap(List::stream).noneMatch(path::isBelow)) {
+      throw new AgentErrorException(ErrorCode.NOT_FOUND, path + " does not belong to a volume");
     }
+    Counter counter = new Counter();
+    BrickFileWalker.walk(Path.of(path.value()), counter);
+    return new DirectoryContents(
+        counter.files, counter.bytes, counter.lastChange, counter.complete, host.usersOf(path));
   }
 
   private static final class Counter implements BrickFileWalker.Visitor {

@@ -7,28 +7,19 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.status.DirectorySpace;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 
-/** Handles GET /v1/directory-space, which measures a directory for a few seconds at most. */
-public record DirectorySpaceEndpoint() implements RequestHandler {
+/** Measures a directory for a few seconds at most. */
+public record DirectorySpaceEndpoint() {
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
 
-  @Override
-  public ServerResponse handle(ServerRequest request) {
-    try {
-      HostPath path = new HostPath(request.query().getOrDefault("path", ""));
-      return ServerResponse.json(
-          JsonCodec.of(DirectorySpace.class).write(measure(path, TIME_LIMIT)));
-    } catch (IOException | InvalidValueException e) {
-      return ServerResponse.error(ErrorCode.UNAVAILABLE, "cannot measure the directory: " + e);
-    }
+  public static AgentRoute route() {
+    return AgentRoute.of(
+        AgentEndpoints.GET_DIRECTORY_SPACE,
+        request -> measure(request.require(AgentEndpoints.DIRECTORY), TIME_LIMIT));
   }
 
   /** A missing directory is on the disk of its nearest existing parent. */

@@ -12,8 +12,8 @@ import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ExpectedPeer;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
@@ -113,10 +113,8 @@ final class RemoteRoutingSource implements RoutingSource {
     Duration timeout = remaining.compareTo(requestTimeout) < 0 ? remaining : requestTimeout;
     try {
       if (!isRevoked(client.peer(timeout))) {
-        ClientResponse response = client.get(RoutingSnapshotEndpoint.PATH, timeout);
-        if (response.status() == 200) {
-          return Optional.of(RoutingSnapshotCodec.read(response.body()));
-        }
+        return Optional.of(
+            RoutingSnapshotCodec.read(client.send(AgentEndpoints.GET_ROUTES.call(), timeout)));
       }
     } catch (IOException e) {
       // The caller tries the next agent.

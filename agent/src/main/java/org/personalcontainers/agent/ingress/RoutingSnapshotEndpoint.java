@@ -8,17 +8,17 @@ import java.util.function.Supplier;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
- * Handles GET /v1/routes, which returns the routing snapshot to agents on workers. The client must
- * be a current swarm node, because the certificates of removed nodes do not expire.
+ * Returns the routing snapshot to agents on workers. The client must be a current swarm node,
+ * because the certificates of removed nodes do not expire.
  */
-public final class RoutingSnapshotEndpoint implements RequestHandler {
-  static final String PATH = "/v1/routes";
+public final class RoutingSnapshotEndpoint {
 
   private final ExpiringValue<Fact<RoutingSnapshot>> snapshot;
   private final ExpiringValue<Fact<Set<String>>> names;
@@ -48,35 +48,14 @@ public final class RoutingSnapshotEndpoint implements RequestHandler {
         clock);
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) throws InterruptedException {
-    return switch (names.get()) {
-      case Fact.Unknown<Set<String>>(String reason) ->
-          ServerResponse.error(ErrorCode.UNAVAILABLE, reason);
-      case Fact.Known<Set<String>>(Set<String> nodeNames) ->
-          isSwarmNode(nodeNames, request.peer())
-              ? snapshotResponse()
-              : ServerResponse.error(ErrorCode.FORBIDDEN, "the client is not a node of this swarm");
-    };
+  public AgentRoute route() {
+    return new AgentRoute(AgentEndpoints.GET_ROUTES, this::handle);
   }
 
-  private static boolean isSwarmNode(Set<String> names, RemotePeer peer) {
-    return peer instanceof RemotePeer.Certified member && names.contains(member.name());
-  }
-
-  private ServerResponse snapshotResponse() throws InterruptedException {
-    return switch (snapshot.get()) {
-      case Fact.Unknown<RoutingSnapshot>(String reason) ->
-          ServerResponse.error(ErrorCode.UNAVAILABLE, reason);
-      case Fact.Known<RoutingSnapshot>(RoutingSnapshot snapshot) -> snapshotResponse(snapshot);
-    };
-  }
-
-  private static ServerResponse snapshotResponse(RoutingSnapshot snapshot) {
-    try {
-      return ServerResponse.json(RoutingSnapshotCodec.write(snapshot));
-    } catch (IOException e) {
-      return ServerResponse.error(ErrorCode.UNAVAILABLE, String.valueOf(e.getMessage()));
-    }
+  private ServerResponse handle(ServerRequest request) throws IOException, InterruptedException {
+    Set<String> nodes = AgentRoute.known(names.get());
+    return request.peer() instanceof RemotePeer.Certified member && nodes.contains(member.name())
+        ? ServerResponse.json(RoutingSnapshotCodec.write(AgentRoute.known(snapshot.get())))
+        : ServerResponse.error(ErrorCode.FORBIDDEN, "the client is not a node of this swarm");
   }
 }

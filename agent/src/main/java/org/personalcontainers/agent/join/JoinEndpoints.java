@@ -1,19 +1,19 @@
 package org.personalcontainers.agent.join;
 
+import java.io.IOException;
 import java.net.InetAddress;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.List;
 import java.util.concurrent.Semaphore;
+import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.transport.acceptor.RefusalLog;
-import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
+import org.personalcontainers.transport.http.AgentErrorException;
 import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
-import org.personalcontainers.transport.join.JoinCodecs;
+import org.personalcontainers.transport.join.JoinChallenge;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
@@ -24,9 +24,6 @@ import org.personalcontainers.transport.join.NodePublicKey;
  * concurrency is limited to protect small machines.
  */
 public final class JoinEndpoints {
-  static final String HELLO_PATH = "/v1/join";
-  static final String POLL_PATH = "/v1/join/proof";
-
   /** Each hello request costs an HMAC computation. */
   private static final int MAX_CONCURRENT_HELLOS = 8;
 
@@ -37,61 +34,56 @@ public final class JoinEndpoints {
     this.server = server;
   }
 
-  public SortedMap<String, RequestHandler> handlers() {
-    SortedMap<String, RequestHandler> handlers = new TreeMap<>();
-    handlers.put("POST " + HELLO_PATH, request -> dispatch(request, this::hello));
-    handlers.put("POST " + POLL_PATH, request -> dispatch(request, this::poll));
-    return handlers;
+  public List<AgentRoute> routes() {
+    return List.of(
+        route(AgentEndpoints.JOIN_HELLO, this::hello), route(AgentEndpoints.JOIN_POLL, this::poll));
   }
 
-  private interface JoinHandler {
-    ServerResponse handle(ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
-        throws InterruptedException;
+  private interface JoinHandler<R> {
+    R handle(ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
+        throws IOException, InterruptedException;
   }
 
-  private static ServerResponse dispatch(ServerRequest request, JoinHandler handler)
-      throws InterruptedException {
-    if (!(request.peer() instanceof RemotePeer.Unauthenticated client)) {
-      return ServerResponse.error(
-          ErrorCode.FORBIDDEN, "only nodes without a cluster certificate can send join requests");
-    }
-    Optional<NodePublicKey> key = NodePublicKey.fromPeer(client.key());
-    if (key.isEmpty()) {
-      return ServerResponse.error(
-          ErrorCode.BAD_REQUEST, "unsupported node key: expected a key on curve P-256");
-    }
-    try {
-      return handler.handle(request, key.get(), client.exporter());
-    } catch (DecodeException e) {
-      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid join request");
-    }
+  private static <R> AgentRoute route(ApiEndpoint<?, R> endpoint, JoinHandler<R> handler) {
+    return AgentRoute.of(
+        endpoint,
+        request -> {
+          if (!(request.peer() instanceof RemotePeer.Unauthenticated client)) {
+            throw new AgentErrorException(
+                ErrorCode.FORBIDDEN,
+                "only nodes without a cluster certificate can send join requests");
+          }
+          NodePublicKey key =
+              NodePublicKey.fromPeer(client.key())
+                  .orElseThrow(
+                      () -> new IllegalArgumentException("expected a node key on curve P-256"));
+          return handler.handle(request, key, client.exporter());
+        });
   }
 
-  private ServerResponse hello(ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
-      throws InterruptedException {
+  private JoinChallenge hello(ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
+      throws IOException, InterruptedException {
     if (!helloPermits.tryAcquire()) {
-      return ServerResponse.error(
-          ErrorCode.UNAVAILABLE, "too many concurrent join requests; try again");
+      throw new IOException("too many concurrent join requests; try again");
     }
     try {
-      JoinHello hello = JoinCodecs.HELLO.read(request.body());
+      JoinHello hello = request.body(AgentEndpoints.JOIN_HELLO);
       Runnable onUnknownKey =
           () -> logRefusal(request, hello, "cannot verify its join key or cluster name");
-      return ServerResponse.json(
-          JoinCodecs.CHALLENGE.write(server.challenge(hello, key, exporter, onUnknownKey)));
+      return server.challenge(hello, key, exporter, onUnknownKey);
     } finally {
       helloPermits.release();
     }
   }
 
-  private ServerResponse poll(ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
+  private JoinDecision poll(ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
       throws InterruptedException {
-    JoinPoll poll = JoinCodecs.POLL.read(request.body());
+    JoinPoll poll = request.body(AgentEndpoints.JOIN_POLL);
     JoinDecision decision = server.poll(poll, key, exporter);
     if (decision instanceof JoinDecision.Rejected rejected) {
       logRefusal(request, poll.hello(), rejected.reason());
     }
-    return ServerResponse.json(JoinCodecs.DECISION.write(decision));
+    return decision;
   }
 
   private static void logRefusal(ServerRequest request, JoinHello hello, String reason) {

@@ -2,33 +2,23 @@ package org.personalcontainers.agent.join;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.BootstrapMessages;
-import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.join.AddressedAdmission;
 import org.personalcontainers.transport.join.AdmissionDelivery;
+import org.personalcontainers.transport.join.BootstrapReservationRequest;
 import org.personalcontainers.transport.join.BootstrapReservationResult;
 import org.personalcontainers.transport.join.JoinCandidate;
-import org.personalcontainers.transport.join.JoinCodecs;
 import org.personalcontainers.transport.join.JoiningNode;
 import org.personalcontainers.transport.join.NodePublicKey;
 import org.personalcontainers.transport.join.PreBootstrapState;
 
 /** The join endpoints on the agent's Unix socket, used by pcctl and the local manager. */
 public final class LocalJoinEndpoints {
-  private static final JsonCodec<BootstrapMessages.Candidates> JOIN_REQUESTS_CODEC =
-      JsonCodec.of(BootstrapMessages.Candidates.class);
 
   private static final String KEY_MISMATCH =
       "it is reachable, but did not prove that it has the same join key and cluster name; compare"
@@ -81,39 +71,11 @@ public final class LocalJoinEndpoints {
   }
 
   /**
-   * Returns the read-only endpoints.
+   * A bootstrap starts with this request, and requests the candidates once the manager is running.
    *
    * @param managers the addresses of the cluster's managers, as far as this node has them
    */
-  public SortedMap<String, RequestHandler> forUsers(Supplier<List<IpAddress>> managers) {
-    SortedMap<String, RequestHandler> handlers = new TreeMap<>();
-    handlers.put(
-        "GET /v1/join-requests",
-        request -> ServerResponse.json(JOIN_REQUESTS_CODEC.write(joinRequests(managers))));
-    return handlers;
-  }
-
-  /**
-   * Returns the endpoints for root and the local manager, which expose the join key and bootstrap a
-   * cluster.
-   *
-   * @param enableManager enables the manager service at boot and returns an error message on
-   *     failure
-   */
-  public SortedMap<String, RequestHandler> forManager(Supplier<Optional<String>> enableManager) {
-    SortedMap<String, RequestHandler> handlers = new TreeMap<>();
-    handlers.put(
-        "GET /v1/bootstrap-candidates",
-        request -> ServerResponse.json(JoinCodecs.PRE_BOOTSTRAP_STATE.write(candidates())));
-    handlers.put("POST /v1/claims", request -> claim(request, enableManager));
-    handlers.put("POST /v1/admissions", this::admit);
-    return handlers;
-  }
-
-  /**
-   * A bootstrap starts with this request, and requests the candidates once the manager is running.
-   */
-  private BootstrapMessages.Candidates joinRequests(Supplier<List<IpAddress>> managers) {
+  public BootstrapMessages.Candidates joinRequests(Supplier<List<IpAddress>> managers) {
     JoiningNode local = self.joiningNode();
     Optional<String> blocker = bootstrapBlocker();
     if (blocker.isEmpty()) {
@@ -143,7 +105,8 @@ public final class LocalJoinEndpoints {
         pendingNode.since());
   }
 
-  private PreBootstrapState candidates() {
+  /** The result contains the join key. */
+  public PreBootstrapState candidates() {
     JoinCandidate local = self.asCandidate();
     List<JoinCandidate> others = pendingNodes.all();
     return new PreBootstrapState(
@@ -201,31 +164,19 @@ public final class LocalJoinEndpoints {
     };
   }
 
-  private ServerResponse claim(ServerRequest request, Supplier<Optional<String>> enableManager)
+  /**
+   * Reserves nodes for a bootstrap.
+   *
+   * @param enableManager enables the manager service at boot and returns an error message on
+   *     failure
+   */
+  public BootstrapReservationResult claim(
+      BootstrapReservationRequest request, Supplier<Optional<String>> enableManager)
       throws InterruptedException {
-    try {
-      BootstrapReservationResult result =
-          proposer.claim(JoinCodecs.CLAIM_NODES_REQUEST.read(request.body()), enableManager);
-      return ServerResponse.json(JoinCodecs.CLAIM_NODES_RESULT.write(result));
-    } catch (DecodeException e) {
-      return badRequest(e);
-    }
+    return proposer.claim(request, enableManager);
   }
 
-  private static ServerResponse badRequest(DecodeException e) {
-    return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid request body: " + e.getMessage());
-  }
-
-  private ServerResponse admit(ServerRequest request) {
-    try {
-      return ServerResponse.json(
-          JoinCodecs.DELIVERY.write(deliver(JoinCodecs.ADDRESSED_ADMISSION.read(request.body()))));
-    } catch (DecodeException e) {
-      return badRequest(e);
-    }
-  }
-
-  private AdmissionDelivery deliver(AddressedAdmission delivery) {
+  public AdmissionDelivery admit(AddressedAdmission delivery) {
     return delivery.to().equals(ownFingerprint)
         ? membership.admit(delivery.admission())
         : pendingNodes.admit(delivery);

@@ -11,10 +11,10 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ExpectedPeer;
@@ -22,7 +22,6 @@ import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 import org.personalcontainers.transport.join.JoinChallenge;
-import org.personalcontainers.transport.join.JoinCodecs;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
@@ -81,30 +80,24 @@ record TlsJoinConnector(Supplier<ClusterTls> tls, Optional<IpAddress> configured
       implements JoinConnection {
     @Override
     public JoinChallenge hello(JoinHello hello, Duration timeout) throws IOException {
-      return post(
-          JoinEndpoints.HELLO_PATH, JoinCodecs.HELLO.write(hello), JoinCodecs.CHALLENGE, timeout);
+      return send(AgentEndpoints.JOIN_HELLO.call(hello), timeout);
     }
 
     @Override
     public JoinDecision poll(JoinPoll poll, Duration timeout) throws IOException {
-      return post(
-          JoinEndpoints.POLL_PATH, JoinCodecs.POLL.write(poll), JoinCodecs.DECISION, timeout);
+      return send(AgentEndpoints.JOIN_POLL.call(poll), timeout);
     }
 
-    private <T> T post(String path, byte[] body, JsonCodec<T> codec, Duration timeout)
-        throws IOException {
-      ClientResponse response = client.call("POST", path, body, timeout);
+    private <R> R send(ApiCall<?, R> call, Duration timeout) throws IOException {
+      ClientResponse response = client.call(call, timeout);
       if (response.status() == 429) {
         throw new JoinRateLimitedException(response.retryAfter().orElse(DEFAULT_RETRY_AFTER));
       }
-      if (response.status() != 200) {
+      if (!response.isSuccess()) {
+        // The text of an unauthenticated server must not reach the log.
         throw new IOException("the join server returned status " + response.status());
       }
-      try {
-        return codec.read(response.body());
-      } catch (DecodeException e) {
-        throw new IOException("invalid response from the join server: " + e.getMessage(), e);
-      }
+      return response.decode(call.endpoint());
     }
 
     @Override

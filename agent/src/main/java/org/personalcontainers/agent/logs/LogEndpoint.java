@@ -14,20 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import org.personalcontainers.agent.docker.DockerApiClient;
 import org.personalcontainers.agent.logs.LogBuffer.OverflowPolicy;
-import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackLogs.Line;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 
-/**
- * Handles GET /v1/logs, which returns the logs of services from all swarm nodes. Works only on a
- * swarm manager.
- */
-public final class LogEndpoint implements RequestHandler {
+/** Returns the logs of services from all swarm nodes. Works only on a swarm manager. */
+public final class LogEndpoint {
   /** About the time after which Swarm gives up on an unreachable node. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -35,8 +29,6 @@ public final class LogEndpoint implements RequestHandler {
 
   /** Longer than any wait for lines, which reports its own timeout. */
   private static final Duration STREAM_START_TIMEOUT = Duration.ofSeconds(30);
-
-  private static final JsonCodec<StackLogs> CODEC = JsonCodec.large(StackLogs.class);
 
   private final LogSourceResolver resolver;
   private final InstantSource clock;
@@ -57,16 +49,9 @@ public final class LogEndpoint implements RequestHandler {
     this.clock = clock;
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) throws InterruptedException {
-    try {
-      return ServerResponse.json(
-          CODEC.write(read(LogQuery.parse(request.query(), clock.instant()))));
-    } catch (IllegalArgumentException e) {
-      return ServerResponse.error(ErrorCode.BAD_REQUEST, String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      return ServerResponse.error(ErrorCode.UNAVAILABLE, String.valueOf(e.getMessage()));
-    }
+  public AgentRoute route() {
+    return AgentRoute.of(
+        AgentEndpoints.GET_LOGS, request -> read(LogQuery.parse(request, clock.instant())));
   }
 
   private StackLogs read(LogQuery query) throws IOException, InterruptedException {

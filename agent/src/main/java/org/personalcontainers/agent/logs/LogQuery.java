@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.http.ServerRequest;
 
 /**
  * The parameters of a log request.
@@ -37,33 +39,21 @@ record LogQuery(
   }
 
   /** Parses query parameters. Throws an IllegalArgumentException if one is invalid. */
-  static LogQuery parse(SortedMap<String, String> query, Instant now) {
+  static LogQuery parse(ServerRequest request, Instant now) {
     return new LogQuery(
-        new StackName(query.getOrDefault("stack", "")),
-        Stream.of(query.getOrDefault("services", "").split(",", -1)).map(ServiceName::new).toList(),
-        query.containsKey("failed") ? TaskSelection.FAILED : TaskSelection.ALL,
-        (int) Math.min(MAX_LINES, parseNumber(query, "tail", MAX_LINES)),
-        query.containsKey("since")
-            ? Optional.of(
-                now.minusSeconds(Math.min(MAX_SINCE_SECONDS, parseNumber(query, "since", 0))))
-            : Optional.empty(),
-        Optional.ofNullable(query.get("after")).map(LogCursor::parse),
-        Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, parseNumber(query, "wait", 0))));
-  }
-
-  private static long parseNumber(SortedMap<String, String> query, String name, long defaultValue) {
-    String text = query.get(name);
-    if (text == null) {
-      return defaultValue;
-    }
-    try {
-      long number = Long.parseLong(text);
-      if (number >= 0) {
-        return number;
-      }
-    } catch (NumberFormatException e) {
-      // Reported below.
-    }
-    throw new IllegalArgumentException(name + " must be a non-negative integer");
+        request.require(ApiParameters.STACK),
+        Stream.of(request.require(AgentEndpoints.SERVICES).split(",", -1))
+            .map(ServiceName::new)
+            .toList(),
+        request.query(ApiParameters.LOG_FAILED).orElse(false)
+            ? TaskSelection.FAILED
+            : TaskSelection.ALL,
+        (int) Math.min(MAX_LINES, request.query(ApiParameters.LOG_TAIL).orElse(MAX_LINES)),
+        request
+            .query(ApiParameters.LOG_SINCE)
+            .map(seconds -> now.minusSeconds(Math.min(MAX_SINCE_SECONDS, seconds))),
+        request.query(ApiParameters.LOG_AFTER).map(LogCursor::parse),
+        Duration.ofSeconds(
+            Math.min(MAX_WAIT_SECONDS, request.query(ApiParameters.WAIT).orElse(0L))));
   }
 }

@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.prometheus;
 
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.http.RequestTarget;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -107,7 +109,7 @@ public record PrometheusFiles(
       return;
     }
     renewCertificate();
-    String path = ScrapeTargetEndpoint.PATH + "?networks=" + String.join(",", networks.get());
+    String path = RequestTarget.of(AgentEndpoints.GET_SCRAPE_TARGETS.with(AgentEndpoints.NETWORKS, String.join(",", networks.get()))).toString();
     DiscoveryFiles files =
         JsonCodec.of(DiscoveryFiles.class)
             .read(managers.send(CertificateRole.AGENT, path, new byte[0]).body());

@@ -21,7 +21,8 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
@@ -30,8 +31,7 @@ import org.personalcontainers.transport.identity.RemotePeer;
  * Lists what Prometheus can scrape, for the agent on its node. Works only on a swarm manager. The
  * parameter {@code networks} names the networks of Prometheus, separated by commas.
  */
-public final class ScrapeTargetEndpoint implements RequestHandler {
-  public static final String PATH = "/v1/scrape-targets";
+public final class ScrapeTargetEndpoint {
 
   private static final String LABEL = "prometheus.io/";
 
@@ -54,27 +54,25 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
     this.docker = new DockerApiClient(socket, Duration.ofSeconds(5), largeResponseLock);
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) {
-    try {
-      Map<String, SwarmHost> nodes = new HashMap<>();
-      read("/nodes", node -> nodes.put(node.path("ID").asText(), host(node)));
-      // A replaced node can still be listed under the same name.
-      SortedMap<String, SwarmHost> byName = new TreeMap<>();
-      nodes.values().stream()
-          .filter(node -> node.name().matches("[a-z0-9-]+"))
-          .forEach(node -> byName.merge(node.name(), node, (a, b) -> a.isReady() ? a : b));
-      if (!(request.peer() instanceof RemotePeer.Certified peer
-          && byName.containsKey(peer.name()))) {
-        return ServerResponse.error(ErrorCode.FORBIDDEN, "the client is not a node of this swarm");
-      }
-      List<String> networks = List.of(request.query().getOrDefault("networks", "").split(",", -1));
-      DiscoveryFiles files =
-          new DiscoveryFiles(hosts(byName), daemons(byName), services(nodes, networks));
-      return ServerResponse.json(JsonCodec.of(DiscoveryFiles.class).write(files));
-    } catch (IOException e) {
-      return ServerResponse.error(ErrorCode.UNAVAILABLE, String.valueOf(e.getMessage()));
+  public AgentRoute route() {
+    return new AgentRoute(AgentEndpoints.GET_SCRAPE_TARGETS, this::handle);
+  }
+
+  private ServerResponse handle(ServerRequest request) throws IOException {
+    Map<String, SwarmHost> nodes = new HashMap<>();
+    read("/nodes", node -> nodes.put(node.path("ID").asText(), host(node)));
+    // A replaced node can still be listed under the same name.
+    SortedMap<String, SwarmHost> byName = new TreeMap<>();
+    nodes.values().stream()
+        .filter(node -> node.name().matches("[a-z0-9-]+"))
+        .forEach(node -> byName.merge(node.name(), node, (a, b) -> a.isReady() ? a : b));
+    if (!(request.peer() instanceof RemotePeer.Certified peer && byName.containsKey(peer.name()))) {
+      return ServerResponse.error(ErrorCode.FORBIDDEN, "the client is not a node of this swarm");
     }
+    List<String> networks = List.of(request.require(AgentEndpoints.NETWORKS).split(",", -1));
+    DiscoveryFiles files =
+        new DiscoveryFiles(hosts(byName), daemons(byName), services(nodes, networks));
+    return ServerResponse.json(JsonCodec.of(DiscoveryFiles.class).write(files));
   }
 
   private void read(String path, Consumer<JsonNode> consumer) throws IOException {
@@ -107,7 +105,7 @@ public final class ScrapeTargetEndpoint implements RequestHandler {
         (name, node) -> {
           String agent = name + ":" + AgentAddress.AGENT_PORT;
           groups.add(group(agent, "/metrics", "agent", name, name));
-          groups.add(group(agent, DockerMetricsEndpoint.PATH, "docker", name, name));
+          groups.add(group(agent, AgentEndpoints.GET_DOCKER_METRICS.path(), "docker", name, name));
           if (node.isManager()) {
             groups.add(
                 group(

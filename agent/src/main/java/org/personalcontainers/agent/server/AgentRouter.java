@@ -1,9 +1,11 @@
 package org.personalcontainers.agent.server;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -15,18 +17,17 @@ import org.personalcontainers.transport.http.ServerResponse;
  */
 public final class AgentRouter implements RequestHandler {
   private final AgentAuthorizer authorizer;
-  private final Map<String, Route> routes = new LinkedHashMap<>();
+  private final List<Route> routes = new ArrayList<>();
 
-  private record Route(AgentAuthorizer.Permission permission, RequestHandler handler) {}
+  private record Route(AgentAuthorizer.Permission permission, AgentRoute route) {}
 
   public AgentRouter(AgentAuthorizer authorizer) {
     this.authorizer = authorizer;
   }
 
-  /** Registers a handler for one method and path, such as "GET /v1/node". */
-  public AgentRouter route(
-      AgentAuthorizer.Permission permission, String methodAndPath, RequestHandler handler) {
-    routes.put(methodAndPath, new Route(permission, handler));
+  /** Adds routes that require a permission. */
+  public AgentRouter add(AgentAuthorizer.Permission permission, AgentRoute... added) {
+    Stream.of(added).forEach(route -> routes.add(new Route(permission, route)));
     return this;
   }
 
@@ -34,14 +35,14 @@ public final class AgentRouter implements RequestHandler {
   public ServerResponse handle(ServerRequest request) throws InterruptedException {
     var granted = authorizer.permissions(request.peer());
     Optional<Route> route =
-        Optional.ofNullable(routes.get(request.method() + " " + request.path()));
+        routes.stream().filter(each -> each.route().matches(request)).findFirst();
     if (granted.isEmpty()
         || route.filter(match -> !granted.contains(match.permission())).isPresent()) {
       return ServerResponse.error(
           ErrorCode.FORBIDDEN, "permission denied: this client cannot use this agent endpoint");
     }
     return route.isPresent()
-        ? route.get().handler().handle(request)
+        ? route.get().route().handle(request)
         : ServerResponse.error(
             ErrorCode.UNKNOWN_ENDPOINT,
             "no such endpoint: " + request.method() + " " + request.path());

@@ -11,16 +11,17 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.step.Fence;
-import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /**
- * Serves GET /v1/observation. Records the leader's fence and returns an observation that started
- * after the request arrived, or at most the requested maximum age before. A long poll with a hash
- * returns 204 if the status did not change before the timeout.
+ * Records the leader's fence and returns an observation that started after the request arrived, or
+ * at most the requested maximum age before. A long poll with a hash returns 204 if the status did
+ * not change before the timeout.
  */
-public final class ObservationEndpoint implements RequestHandler {
+public final class ObservationEndpoint {
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   private final FenceStore fenceStore;
@@ -39,18 +40,17 @@ public final class ObservationEndpoint implements RequestHandler {
     this.authorizer = authorizer;
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) throws InterruptedException {
-    try {
-      ObserveRequest query = ObserveRequest.parse(request);
-      return query.fence().isEmpty()
-              || authorizer.permissions(request.peer()).contains(Permission.EXECUTE)
-          ? respond(query)
-          : ServerResponse.error(
-              ErrorCode.FORBIDDEN, "only a client that can dispatch steps can send a fence");
-    } catch (IllegalArgumentException e) {
-      return ServerResponse.error(ErrorCode.BAD_REQUEST, String.valueOf(e.getMessage()));
-    }
+  public AgentRoute route() {
+    return new AgentRoute(AgentEndpoints.OBSERVE, this::handle);
+  }
+
+  private ServerResponse handle(ServerRequest request) throws InterruptedException {
+    ObserveRequest query = ObserveRequest.parse(request);
+    return query.fence().isEmpty()
+            || authorizer.permissions(request.peer()).contains(Permission.EXECUTE)
+        ? respond(query)
+        : ServerResponse.error(
+            ErrorCode.FORBIDDEN, "only a client that can dispatch steps can send a fence");
   }
 
   private ServerResponse respond(ObserveRequest query) throws InterruptedException {

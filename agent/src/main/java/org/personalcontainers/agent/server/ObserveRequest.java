@@ -2,9 +2,10 @@ package org.personalcontainers.agent.server;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.SortedMap;
 import org.personalcontainers.agent.jobs.FenceStore;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
@@ -35,48 +36,35 @@ record ObserveRequest(
 
   /** Parses the query. Throws an IllegalArgumentException if a parameter is invalid. */
   static ObserveRequest parse(ServerRequest request) {
-    SortedMap<String, String> query = request.query();
+    Optional<String> signature =
+        request
+            .query(AgentEndpoints.SIGNATURE)
+            .filter(text -> !text.isEmpty() && text.length() <= MAX_SIGNATURE_LENGTH);
     return new ObserveRequest(
-        parseSignedFence(query),
-        query.getOrDefault("hash", ""),
-        Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, parseNumber(query, "wait"))),
-        Duration.ofMillis(Math.min(MAX_AGE_MILLIS, parseNumber(query, "within"))),
-        Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, parseNumber(query, "latestAfter"))),
-        Optional.ofNullable(query.get("revoked")).map(RevokedKeys::parse));
+        fence(request).map(fence -> new FenceStore.SignedFence(fence, signature)),
+        request.query(ApiParameters.HASH).orElse(""),
+        Duration.ofSeconds(atMost(MAX_WAIT_SECONDS, request.query(ApiParameters.WAIT))),
+        Duration.ofMillis(atMost(MAX_AGE_MILLIS, request.query(AgentEndpoints.WITHIN))),
+        Duration.ofSeconds(atMost(MAX_WAIT_SECONDS, request.query(AgentEndpoints.LATEST_AFTER))),
+        request.query(AgentEndpoints.REVOKED).map(RevokedKeys::parse));
   }
 
   Optional<Fence> fence() {
     return signedFence.map(FenceStore.SignedFence::fence);
   }
 
-  private static Optional<FenceStore.SignedFence> parseSignedFence(
-      SortedMap<String, String> query) {
-    Optional<String> signature =
-        Optional.ofNullable(query.get("signature"))
-            .filter(text -> !text.isEmpty() && text.length() <= MAX_SIGNATURE_LENGTH);
-    return fence(query).map(fence -> new FenceStore.SignedFence(fence, signature));
+  static Optional<Fence> fence(ServerRequest request) {
+    return request
+        .query(AgentEndpoints.EPOCH)
+        .map(
+            epoch ->
+                new Fence(
+                    epoch,
+                    request.require(AgentEndpoints.TERM),
+                    request.require(ApiParameters.REVISION)));
   }
 
-  private static Optional<Fence> fence(SortedMap<String, String> query) {
-    return query.containsKey("epoch") || query.containsKey("term") || query.containsKey("revision")
-        ? Optional.of(
-            new Fence(
-                parseNumber(query, "epoch"),
-                parseNumber(query, "term"),
-                parseNumber(query, "revision")))
-        : Optional.empty();
-  }
-
-  private static long parseNumber(SortedMap<String, String> query, String name) {
-    String text = query.getOrDefault(name, "0");
-    try {
-      long number = Long.parseLong(text);
-      if (number >= 0) {
-        return number;
-      }
-    } catch (NumberFormatException e) {
-      // Reported below.
-    }
-    throw new IllegalArgumentException(name + " must be a non-negative integer");
+  private static long atMost(long limit, Optional<Long> value) {
+    return Math.min(limit, value.orElse(0L));
   }
 }

@@ -4,19 +4,18 @@ import java.time.Duration;
 import org.personalcontainers.agent.jobs.JobScheduler;
 import org.personalcontainers.agent.jobs.JobWaiter;
 import org.personalcontainers.agent.jobs.MonotonicClock;
-import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
-import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
-/** Serves POST /v1/steps. Runs a step and waits for its result until the request timeout. */
-public final class StepEndpoint implements RequestHandler {
+/** Runs a step and waits for its result until the request timeout. */
+public final class StepEndpoint {
   private final JobScheduler jobs;
   private final MonotonicClock clock;
   private final Duration timeout;
@@ -27,15 +26,14 @@ public final class StepEndpoint implements RequestHandler {
     this.timeout = timeout;
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) throws InterruptedException {
+  public AgentRoute route() {
+    return new AgentRoute(AgentEndpoints.RUN_STEP, this::handle);
+  }
+
+  private ServerResponse handle(ServerRequest request) throws InterruptedException {
     Duration arrival = clock.now();
-    try {
-      StepEnvelope envelope = AgentProtocol.readEnvelope(request.body());
-      return ServerResponse.json(AgentProtocol.write(execute(arrival, envelope)));
-    } catch (DecodeException e) {
-      return ServerResponse.error(ErrorCode.BAD_REQUEST, "invalid step request: " + e.getMessage());
-    }
+    StepEnvelope envelope = AgentProtocol.readEnvelope(request.body());
+    return ServerResponse.json(AgentProtocol.write(execute(arrival, envelope)));
   }
 
   private StepResult execute(Duration arrival, StepEnvelope envelope) throws InterruptedException {

@@ -14,18 +14,16 @@ import java.util.function.Supplier;
 import org.personalcontainers.core.api.AgentUploadRequest;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UploadResult;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.transport.disk.IoErrorText;
-import org.personalcontainers.transport.http.RequestHandler;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
-/** Handles POST /v1/uploads, which writes a piece of an upload or reports whether a path exists. */
-public final class UploadEndpoint implements RequestHandler {
+/** Writes a piece of an upload or reports whether a path exists. */
+public final class UploadEndpoint {
   private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(20);
   private static final String BUSY = "the volume is busy or is not responding";
@@ -46,8 +44,13 @@ public final class UploadEndpoint implements RequestHandler {
     this.mounts = mounts;
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) throws InterruptedException {
+  public AgentRoute route() {
+    AgentRoute route = AgentRoute.of(AgentEndpoints.UPLOAD, (_, upload) -> execute(upload));
+    return new AgentRoute(route.endpoint(), request -> runInWorker(route, request));
+  }
+
+  private ServerResponse runInWorker(AgentRoute route, ServerRequest request)
+      throws InterruptedException {
     if (!worker.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
       return ServerResponse.error(ErrorCode.UNAVAILABLE, BUSY);
     }
@@ -55,12 +58,7 @@ public final class UploadEndpoint implements RequestHandler {
         new FutureTask<>(
             () -> {
               try {
-                return execute(JsonCodec.of(AgentUploadRequest.class).read(request.body()));
-              } catch (DecodeException | IllegalArgumentException e) {
-                return ServerResponse.error(
-                    ErrorCode.BAD_REQUEST, "invalid upload: " + e.getMessage());
-              } catch (IOException e) {
-                return ServerResponse.error(ErrorCode.UNAVAILABLE, IoErrorText.of(e));
+                return route.handle(request);
               } finally {
                 worker.release();
               }
@@ -75,7 +73,7 @@ public final class UploadEndpoint implements RequestHandler {
     }
   }
 
-  private ServerResponse execute(AgentUploadRequest upload) throws IOException {
+  private UploadResult execute(AgentUploadRequest upload) throws IOException {
     if (mounts
         .get()
         .ifKnown()
@@ -93,7 +91,6 @@ public final class UploadEndpoint implements RequestHandler {
         upload.piece().isPresent()
             ? staging.write(upload.piece().get(), Instant.now())
             : staging.state();
-    return ServerResponse.json(
-        JsonCodec.of(UploadResult.class).write(new UploadResult(upload.path(), state)));
+    return new UploadResult(upload.path(), state);
   }
 }

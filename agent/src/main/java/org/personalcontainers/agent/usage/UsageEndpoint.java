@@ -8,16 +8,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.agent.docker.DockerApiClient;
-import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.status.UsageCounters;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 
-/** Handles GET /v1/usage, which returns the resource counters of the node and its containers. */
-public final class UsageEndpoint implements RequestHandler {
-  private static final JsonCodec<UsageCounters> CODEC = JsonCodec.of(UsageCounters.class);
+/** Returns the resource counters of the node and its containers. */
+public final class UsageEndpoint {
 
   /** The columns of /proc/stat. The later ones count guests, which the first two include. */
   private static final int CPU_COLUMNS = 8;
@@ -37,13 +33,8 @@ public final class UsageEndpoint implements RequestHandler {
     this.containers = new ContainerUsageReader(root, docker);
   }
 
-  @Override
-  public ServerResponse handle(ServerRequest request) {
-    try {
-      return ServerResponse.json(CODEC.write(read()));
-    } catch (IOException e) {
-      return ServerResponse.error(ErrorCode.UNAVAILABLE, "cannot read " + e.getMessage());
-    }
+  public AgentRoute route() {
+    return AgentRoute.of(AgentEndpoints.GET_USAGE, _ -> read());
   }
 
   UsageCounters read() throws IOException {

@@ -118,10 +118,11 @@ class LongTaskListTest extends StackDaemonFixture {
     }
 
     private static String failedTaskLogs(Path docker) throws InterruptedException {
-      Map<String, String> query = Map.of("stack", "blog", "services", "web", "failed", "yes");
+      Map<String, String> query = Map.of("stack", "blog", "services", "web", "failed", "true");
       RemotePeer operator = new RemotePeer.LocalUser("root", "root");
       ServerResponse response =
           new LogEndpoint(docker, new ReentrantLock())
+              .route()
               .handle(
                   new ServerRequest(
                       "GET", "/v1/logs", new TreeMap<>(query), new byte[0], operator));

@@ -42,6 +42,8 @@ import org.personalcontainers.core.api.ExecRequest;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ClientResponse;
@@ -209,8 +211,8 @@ class ExecEndpointTest {
             ServerLimits.forDaemon(),
             request ->
                 request.path().equals("/input")
-                    ? endpoint.input(request)
-                    : endpoint.start(request)));
+                    ? AgentRoute.of(AgentEndpoints.SEND_EXEC_INPUT, endpoint::input).handle(request)
+                    : new AgentRoute(AgentEndpoints.EXEC, endpoint::start).handle(request)));
     BoundedHttpClient client = BoundedHttpClient.unix(socket);
     resources.push(client);
     return client;

@@ -29,6 +29,7 @@ import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ExpectedPeer;
@@ -94,8 +95,8 @@ class RemoteRoutingSourceTest {
     return Objects.requireNonNull(agents.get(address));
   }
 
-  private RoutingSnapshotEndpoint routesEndpoint(String... nodes) {
-    return new RoutingSnapshotEndpoint(local, () -> Fact.known(Set.of(nodes)), clock);
+  private AgentRoute routesEndpoint(String... nodes) {
+    return new RoutingSnapshotEndpoint(local, () -> Fact.known(Set.of(nodes)), clock).route();
   }
 
   private RemoteRoutingSource remoteSource() {

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
@@ -29,7 +30,6 @@ import org.personalcontainers.transport.join.BootstrapClaim;
 import org.personalcontainers.transport.join.BootstrapReservationRequest;
 import org.personalcontainers.transport.join.BootstrapReservationResult;
 import org.personalcontainers.transport.join.JoinChallenge;
-import org.personalcontainers.transport.join.JoinCodecs;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
@@ -245,21 +245,25 @@ final class FakeJoinNetwork implements AutoCloseable {
     public JoinChallenge hello(JoinHello hello, Duration limit) throws IOException {
       maybeDrop("a hello");
       to.maybeRateLimit();
-      JoinHello received = JoinCodecs.HELLO.read(JoinCodecs.HELLO.write(hello));
+      JoinHello received =
+          JsonCodec.of(JoinHello.class).read(JsonCodec.of(JoinHello.class).write(hello));
       JoinChallenge challenge =
           uninterrupted(() -> to.server.challenge(received, from, exporter, () -> {}));
       maybeDrop("a challenge");
-      return JoinCodecs.CHALLENGE.read(JoinCodecs.CHALLENGE.write(challenge));
+      return JsonCodec.of(JoinChallenge.class)
+          .read(JsonCodec.of(JoinChallenge.class).write(challenge));
     }
 
     @Override
     public JoinDecision poll(JoinPoll poll, Duration limit) throws IOException {
       maybeDrop("a poll");
       to.maybeRateLimit();
-      JoinPoll received = JoinCodecs.POLL.read(JoinCodecs.POLL.write(poll));
+      JoinPoll received =
+          JsonCodec.of(JoinPoll.class).read(JsonCodec.of(JoinPoll.class).write(poll));
       JoinDecision decision = uninterrupted(() -> to.server.poll(received, from, exporter));
       maybeDrop("a decision");
-      return JoinCodecs.DECISION.read(JoinCodecs.DECISION.write(decision));
+      return JsonCodec.of(JoinDecision.class)
+          .read(JsonCodec.of(JoinDecision.class).write(decision));
     }
 
     @Override

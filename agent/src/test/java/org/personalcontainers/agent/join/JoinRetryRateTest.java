@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.RateLimitFilter;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -34,7 +35,7 @@ class JoinRetryRateTest {
     return server.handle(
         new ServerRequest(
             "POST",
-            JoinEndpoints.POLL_PATH,
+            AgentEndpoints.JOIN_POLL.path(),
             new TreeMap<>(),
             new byte[0],
             new RemotePeer.Anonymous(),

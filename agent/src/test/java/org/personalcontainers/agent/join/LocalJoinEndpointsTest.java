@@ -14,24 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.BootstrapMessages;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.join.AdmissionDelivery;
 import org.personalcontainers.transport.join.JoinAdmission;
 import org.personalcontainers.transport.join.JoinCandidate;
-import org.personalcontainers.transport.join.JoinCodecs;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
 import org.personalcontainers.transport.join.JoinProof;
@@ -114,15 +107,7 @@ class LocalJoinEndpointsTest {
 
   /** Returns the response that the manager on pi1 gets. */
   private PreBootstrapState preBootstrapState(String... managers) throws Exception {
-    return JoinCodecs.PRE_BOOTSTRAP_STATE.read(
-        get(endpoints(managers).forManager(Optional::empty), "/v1/bootstrap-candidates"));
-  }
-
-  private static byte[] get(SortedMap<String, RequestHandler> handlers, String path)
-      throws InterruptedException {
-    RemotePeer root = new RemotePeer.LocalUser("root", "root");
-    ServerRequest request = new ServerRequest("GET", path, new TreeMap<>(), new byte[0], root);
-    return Optional.ofNullable(handlers.get("GET " + path)).orElseThrow().handle(request).body();
+    return endpoints(managers).candidates();
   }
 
   private LocalJoinEndpoints endpoints(String... managers) throws IOException {
@@ -156,8 +141,7 @@ class LocalJoinEndpointsTest {
 
   /** Returns the response that pcctl gets. */
   private BootstrapMessages.Candidates joinRequests() throws Exception {
-    return JsonCodec.of(BootstrapMessages.Candidates.class)
-        .read(get(endpoints("pi1").forUsers(() -> List.of(PI2)), "/v1/join-requests"));
+    return endpoints("pi1").joinRequests(() -> List.of(PI2));
   }
 
   /** On a node without a manager, pcctl uses this to point the user to one. */

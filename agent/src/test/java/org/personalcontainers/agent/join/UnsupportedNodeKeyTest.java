@@ -22,6 +22,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.spec.AgentAddress;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.identity.ClusterTls;
@@ -49,9 +50,10 @@ class UnsupportedNodeKeyTest {
               throw new AssertionError("the admission policy must not be called");
             },
             new Random(1));
-    for (RequestHandler handler : new JoinEndpoints(server).handlers().values()) {
+    for (RequestHandler handler : new JoinEndpoints(server).routes()) {
       ServerRequest request =
-          new ServerRequest("POST", JoinEndpoints.HELLO_PATH, new TreeMap<>(), new byte[0], client);
+          new ServerRequest(
+              "POST", AgentEndpoints.JOIN_HELLO.path(), new TreeMap<>(), new byte[0], client);
       assertEquals(400, handler.handle(request).status());
     }
   }

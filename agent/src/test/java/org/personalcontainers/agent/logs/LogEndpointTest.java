@@ -62,9 +62,15 @@ class LogEndpointTest {
     for (String pair : ("stack=blog&" + query).split("&", -1)) {
       parameters.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
     }
-    return endpoint.handle(
-        new ServerRequest(
-            "GET", "/v1/logs", parameters, new byte[0], new RemotePeer.LocalUser("root", "root")));
+    return endpoint
+        .route()
+        .handle(
+            new ServerRequest(
+                "GET",
+                "/v1/logs",
+                parameters,
+                new byte[0],
+                new RemotePeer.LocalUser("root", "root")));
   }
 
   private StackLogs read(String query) throws InterruptedException {
@@ -171,9 +177,9 @@ class LogEndpointTest {
          {"ID":"t3","Status":{"State":"running","Timestamp":"2026-11-30T10:00:03Z"}}]
         """);
     daemon.frames("/tasks/t2/logs", frame(2, line("02", "n1", "t2", "no database")));
-    assertEquals(List.of("web@pi1 no database"), texts(read("services=web&failed=yes")));
+    assertEquals(List.of("web@pi1 no database"), texts(read("services=web&failed=true")));
     daemon.json("/tasks", 200, "[]");
-    assertEquals(List.of(), texts(read("services=web&failed=yes")));
+    assertEquals(List.of(), texts(read("services=web&failed=true")));
   }
 
   /** The lock is acquired just before the timeout. */

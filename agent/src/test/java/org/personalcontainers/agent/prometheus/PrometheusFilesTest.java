@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.prometheus;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.enrollment.MetricsCertificate;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ClientResponse;
@@ -120,9 +122,9 @@ class PrometheusFilesTest {
         new RemotePeer.Certified(
             CertificateRole.AGENT, nodeName, new KeyFingerprint("ab".repeat(32)));
     var query = new TreeMap<>(Map.of("networks", path.replaceFirst(".*=", "")));
-    ServerResponse response =
-        new ScrapeTargetEndpoint(socket(), new ReentrantLock())
-            .handle(new ServerRequest("GET", ScrapeTargetEndpoint.PATH, query, body, peer));
+    AgentRoute route = new ScrapeTargetEndpoint(socket(), new ReentrantLock()).route();
+    ServerRequest request = new ServerRequest("GET", route.endpoint().path(), query, body, peer);
+    ServerResponse response = assertDoesNotThrow(() -> route.handle(request));
     if (response.status() != 200) {
       throw new IOException("status " + response.status());
     }

@@ -3,7 +3,6 @@ package org.personalcontainers.agent.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +23,7 @@ import org.personalcontainers.agent.jobs.LockingJobScheduler;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.agent.jobs.PauseDetector;
 import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.StepPayload;
@@ -34,6 +34,8 @@ import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificateRole;
@@ -73,18 +75,17 @@ class AgentRouterTest {
             new StepRecorder(log::add));
     router =
         new AgentRouter(new AgentAuthorizer(new UnixGroups(groups), () -> revokedKeys))
-            .route(
+            .add(
                 AgentAuthorizer.Permission.OBSERVE,
-                "GET /v1/node",
-                request -> ServerResponse.text(200, "a node"))
-            .route(
+                new AgentRoute(
+                    AgentEndpoints.GET_NODE, request -> ServerResponse.text(200, "a node")))
+            .add(
                 AgentAuthorizer.Permission.EXECUTE,
-                "POST /v1/steps",
-                new StepEndpoint(jobs, clock, Duration.ofSeconds(1)))
-            .route(
+                new StepEndpoint(jobs, clock, Duration.ofSeconds(1)).route())
+            .add(
                 AgentAuthorizer.Permission.METRICS,
-                "GET /metrics",
-                request -> ServerResponse.text(200, "none"));
+                new AgentRoute(
+                    AgentEndpoints.GET_METRICS, request -> ServerResponse.text(200, "none")));
   }
 
   private StepResult execute(NodeStep step, StepPayload payload) {
@@ -145,10 +146,9 @@ class AgentRouterTest {
 
   @Test
   void agentCanOnlyReadRoutes() throws Exception {
-    router.route(
+    router.add(
         AgentAuthorizer.Permission.ROUTES,
-        "GET /v1/routes",
-        request -> ServerResponse.text(200, "some"));
+        new AgentRoute(AgentEndpoints.GET_ROUTES, request -> ServerResponse.text(200, "some")));
     byte[] none = new byte[0];
     assertEquals(200, send(certified(CertificateRole.AGENT), "GET", "/v1/routes", none).status());
     assertEquals(403, send(certified(CertificateRole.USER), "GET", "/v1/routes", none).status());
@@ -200,10 +200,6 @@ class AgentRouterTest {
     ServerResponse response =
         send(ROOT, "POST", "/v1/steps", body.getBytes(StandardCharsets.UTF_8));
     assertEquals(400, response.status());
-    assertTrue(
-        JsonCodec.of(ApiError.class)
-            .read(response.body())
-            .message()
-            .startsWith("invalid step request"));
+    assertEquals(ErrorCode.BAD_REQUEST, JsonCodec.of(ApiError.class).read(response.body()).code());
   }
 }

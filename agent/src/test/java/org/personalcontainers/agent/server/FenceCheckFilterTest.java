@@ -10,19 +10,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.jobs.FileFenceStore;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 class FenceCheckFilterTest {
   @TempDir private Path directory;
-  private FenceCheckFilter handler;
+  private AgentRoute handler;
 
   @BeforeEach
   void storeLeaderFence() {
     FileFenceStore fenceStore = FileFenceStore.open(directory.resolve("fence"));
     fenceStore.check(new Fence(1, 7, 30));
-    handler = new FenceCheckFilter(fenceStore, _ -> ServerResponse.text(200, "done"));
+    handler =
+        new FenceCheckFilter(fenceStore)
+            .wrap(
+                new AgentRoute(
+                    AgentEndpoints.FORWARD_MEMBER_COMMAND, _ -> ServerResponse.text(200, "done")));
   }
 
   private int statusFor(String epoch, String term, String revision) throws InterruptedException {

@@ -81,7 +81,7 @@ class ObservationEndpointTest {
     RemotePeer peer = new RemotePeer.LocalUser(user, user);
     ServerRequest request =
         new ServerRequest("GET", "/v1/observation", new TreeMap<>(query), new byte[0], peer);
-    return endpoint.handle(request);
+    return endpoint.route().handle(request);
   }
 
   /** Otherwise a readmitted worker with its old key could not read the routes. */

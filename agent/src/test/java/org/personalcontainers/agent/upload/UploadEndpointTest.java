@@ -80,6 +80,7 @@ class UploadEndpointTest {
 
   private ServerResponse post(String json) throws InterruptedException {
     return new UploadEndpoint(root, () -> Fact.known(mounts))
+        .route()
         .handle(
             new ServerRequest(
                 "POST",

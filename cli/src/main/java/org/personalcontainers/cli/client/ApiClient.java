@@ -164,10 +164,10 @@ public final class ApiClient implements AutoCloseable {
 
   /** Passes server-sent events to the listener until it returns false or the stream ends. */
   public <R> void stream(ApiCall<?, R> call, Predicate<R> listener) {
-    String target = new RequestTarget(call.path(), call.query()).toString();
+    String target = RequestTarget.of(call).toString();
     JsonCodec<R> codec = JsonCodec.large(call.endpoint().responseType());
     try (StreamedResponse response =
-        transport.stream(call.endpoint().method(), target, body(call), STREAM_TIMEOUT)) {
+        transport.stream(call.endpoint().method(), target, call.encodeBody(), STREAM_TIMEOUT)) {
       if (response.status() != 200) {
         throw toException(response.readAll(MAX_ERROR_BYTES, STREAM_TIMEOUT));
       }
@@ -202,20 +202,14 @@ public final class ApiClient implements AutoCloseable {
     }
   }
 
-  private static <Q> byte[] body(ApiCall<Q, ?> call) {
-    return call.body()
-        .map(value -> JsonCodec.of(call.endpoint().requestType()).write(value))
-        .orElse(EMPTY_BODY);
-  }
-
   private ClientResponse exchange(ApiCall<?, ?> call) {
     return exchange(call, retryTimeout, () -> TIMEOUT.multipliedBy(timeoutFactor));
   }
 
   private ClientResponse exchange(
       ApiCall<?, ?> call, Duration retryFor, Supplier<Duration> timeout) {
-    byte[] body = body(call);
-    RequestTarget target = new RequestTarget(call.path(), call.query());
+    byte[] body = call.encodeBody();
+    RequestTarget target = RequestTarget.of(call);
     boolean repeatable =
         call.endpoint().idempotent()
             || "true".equals(call.query().get(ApiParameters.DRY_RUN.name()));

@@ -13,6 +13,7 @@ import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.BootstrapMessages.Membership;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -153,7 +154,7 @@ public final class EndpointResolver {
   /** Returns the join state reported by the local agent, or empty if the agent is unreachable. */
   private Optional<Candidates> agentJoinState() {
     try (ApiClient agent = agent()) {
-      return Optional.of(agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS));
+      return Optional.of(agent.send(AgentEndpoints.LIST_JOIN_REQUESTS));
     } catch (CliException unreachable) {
       return Optional.empty();
     }

@@ -8,7 +8,6 @@ import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
-import org.personalcontainers.cli.client.AgentSocketEndpoints;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.client.UnreachableRetry;
@@ -32,6 +31,7 @@ import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -139,7 +139,7 @@ final class ClusterBootstrapCommand implements CliCommand {
     TraceRecorder trace = new TraceRecorder(optionValue(args, TRACE));
     EndpointResolver resolver = new EndpointResolver(console);
     try (ApiClient agent = resolver.agent()) {
-      Candidates candidates = agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS);
+      Candidates candidates = agent.send(AgentEndpoints.LIST_JOIN_REQUESTS);
       if (candidates.obstacle().isEmpty()) {
         if (format == OutputFormat.TABLE) {
           BootstrapTables.pendingNodes(candidates).print(console.out());
@@ -148,7 +148,7 @@ final class ClusterBootstrapCommand implements CliCommand {
         }
         trace.record(
             "start manager",
-            () -> agent.sendWithin(START_TIMEOUT, AgentSocketEndpoints.START_MANAGER.call()));
+            () -> agent.sendWithin(START_TIMEOUT, AgentEndpoints.START_MANAGER.call()));
       }
       Optional<ClusterInfo> cluster = UnreachableRetry.call(console, () -> localCluster(resolver));
       if (cluster.isPresent()) {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.personalcontainers.cli.client.AgentSocketEndpoints;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliCommand;
@@ -28,6 +27,7 @@ import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -140,9 +140,9 @@ final class ClusterDoctorCommand implements CliCommand {
       ParseResult args,
       CliConsole console) {
     try (ApiClient agent = resolver.agent()) {
-      BootstrapMessages.Candidates node = agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS);
+      BootstrapMessages.Candidates node = agent.send(AgentEndpoints.LIST_JOIN_REQUESTS);
       List<DiagnosticResult> results =
-          new ArrayList<>(agent.send(AgentSocketEndpoints.RUN_DIAGNOSTICS).results());
+          new ArrayList<>(agent.send(AgentEndpoints.RUN_DIAGNOSTICS.call()).results());
       if (node.membership().isEmpty()) {
         results.add(
             MANAGER.skipped("This node is not in a cluster yet, so only this node was checked."));
@@ -164,7 +164,7 @@ final class ClusterDoctorCommand implements CliCommand {
 
   private static SupportFiles localSupportFiles(ApiClient agent) {
     try {
-      return agent.send(AgentSocketEndpoints.GET_SUPPORT_FILES);
+      return agent.send(AgentEndpoints.GET_SUPPORT_FILES);
     } catch (CliException e) {
       throw e.withHint("Without a manager, only root can read the logs. Use sudo.");
     }

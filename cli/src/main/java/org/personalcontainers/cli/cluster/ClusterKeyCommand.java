@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
-import org.personalcontainers.cli.client.AgentSocketEndpoints;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;
@@ -29,6 +28,7 @@ import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.JoinKey;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -167,7 +167,7 @@ final class ClusterKeyCommand implements CliCommand {
    */
   private static boolean belongsToCluster(EndpointResolver resolver) {
     try (ApiClient agent = resolver.agent()) {
-      Candidates candidates = agent.send(AgentSocketEndpoints.LIST_JOIN_REQUESTS);
+      Candidates candidates = agent.send(AgentEndpoints.LIST_JOIN_REQUESTS);
       return candidates.obstacle().isPresent();
     } catch (CliException unavailable) {
       return false;

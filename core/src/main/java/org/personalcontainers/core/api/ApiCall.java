@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.core.json.JsonCodec;
 
 /**
  * A client's request to an {@link ApiEndpoint}.
@@ -30,8 +31,18 @@ public record ApiCall<Q, R>(
     return new ApiCall<>(endpoint, path, extended, body);
   }
 
+  /** Sets a parameter if it has a value. */
+  public <T> ApiCall<Q, R> withOptional(ApiParameter<T> parameter, Optional<T> value) {
+    return value.map(present -> with(parameter, present)).orElse(this);
+  }
+
   public ApiCall<Q, R> withBody(Q value) {
     return new ApiCall<>(endpoint, path, query, Optional.of(value));
+  }
+
+  /** Returns the body as JSON, or no bytes if there is none. */
+  public byte[] encodeBody() {
+    return body.map(value -> JsonCodec.of(endpoint.requestType()).write(value)).orElse(new byte[0]);
   }
 
   /** Returns the call that only previews this one. */

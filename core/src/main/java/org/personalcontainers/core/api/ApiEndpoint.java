@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The declaration of one endpoint, shared by the manager, pcctl and the OpenAPI document.
+ * The declaration of one endpoint, shared by its server, its clients and the OpenAPI document.
  *
  * @param path a template such as {@code /v1/nodes/{node}}
  * @param parameters the path parameters, which the template names, and the optional query
@@ -48,6 +48,8 @@ public record ApiEndpoint<Q, R>(
   /** The format of a successful response. */
   public enum Content {
     JSON,
+    /** JSON from an agent that can exceed the usual limit of 1 MiB. */
+    LARGE_JSON,
     /** Server-sent events. The data of each is JSON. */
     EVENT_STREAM
   }
@@ -114,6 +116,10 @@ public record ApiEndpoint<Q, R>(
 
     public <R> ApiEndpoint<Q, R> returns(Class<R> type) {
       return build(type, Content.JSON);
+    }
+
+    public <R> ApiEndpoint<Q, R> returnsLarge(Class<R> type) {
+      return build(type, Content.LARGE_JSON);
     }
 
     /** Declares a stream of server-sent events. A stream cannot be forwarded. */

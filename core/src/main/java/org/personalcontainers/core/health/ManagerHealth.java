@@ -17,9 +17,6 @@ public record ManagerHealth(
     Optional<NodeName> leader,
     boolean raftLogDamaged,
     Optional<StateVersion> newestState) {
-  /** The endpoint on the manager's socket. Only root can call it. */
-  public static final String PATH = "/v1/manager-health";
-
   public ManagerHealth(String version, Optional<NodeName> leader, boolean raftLogDamaged) {
     this(version, leader, raftLogDamaged, Optional.empty());
   }

@@ -5,9 +5,6 @@ import java.util.Optional;
 
 /** A request from the leader to the agent on a swarm manager. */
 public sealed interface RegistryRequest {
-  /** The agent's endpoint. */
-  String PATH = "/v1/registry";
-
   /** Checks that the registry accepts the credential. */
   record Login(RegistryCredential credential) implements RegistryRequest {}
 

@@ -22,52 +22,6 @@ import org.personalcontainers.core.step.StepResult;
  * is. This class is thread-safe.
  */
 public final class AgentProtocol {
-  /** Each codec is created on first use, because few processes need all of them. */
-  private static final class Observations {
-    static final TypeCodec CODEC = new CodecFactory().of(Observation.class);
-  }
-
-  private static final class Requests {
-    static final TypeCodec CODEC = new CodecFactory().of(StepRequest.Known.class);
-    static final TypeCodec FENCE = new CodecFactory().of(Fence.class);
-  }
-
-  private static final class Results {
-    static final TypeCodec CODEC = new CodecFactory().of(StepResult.class);
-  }
-
-  private static final class Ledgers {
-    static final TypeCodec CODEC = CodecFactory.forStoredState().of(Ledger.class);
-  }
-
-  private static final class Specs {
-    static final TypeCodec CODEC = new CodecFactory().of(ClusterSpec.class);
-  }
-
-  private static final class Responses {
-    static final TypeCodec CODEC = new CodecFactory().of(ObserveResponse.class);
-  }
-
-  private static final class Secrets {
-    static final TypeCodec CODEC = new CodecFactory().of(SwarmJoinTokenMessage.class);
-  }
-
-  private static final class Stacks {
-    static final TypeCodec CODEC = new CodecFactory().of(RenderedStack.class);
-  }
-
-  private static final class Bundles {
-    static final TypeCodec CODEC = new CodecFactory().of(CertificateBundle.class);
-  }
-
-  private static final class Storage {
-    static final TypeCodec CODEC = new CodecFactory().of(StorageCertificates.class);
-  }
-
-  private static final class Registries {
-    static final TypeCodec CODEC = new CodecFactory().of(RegistryRequest.ApplyCredentials.class);
-  }
-
   private static final String STORAGE = "storage";
   private static final String REGISTRIES = "registries";
   private static final String TOKEN = "token";
@@ -77,46 +31,49 @@ public final class AgentProtocol {
   private AgentProtocol() {}
 
   public static byte[] write(Observation observation) {
-    return bytes(Observations.CODEC.write(observation));
+    return bytes(tree(Observation.class, observation));
   }
 
   public static byte[] write(StepRequest.Known request) {
-    return bytes(Requests.CODEC.write(request));
+    return bytes(tree(StepRequest.Known.class, request));
   }
 
   public static byte[] write(StepResult result) {
-    return bytes(Results.CODEC.write(result));
+    return bytes(tree(StepResult.class, result));
   }
 
   public static byte[] write(Ledger ledger) {
-    return bytes(Ledgers.CODEC.write(ledger));
+    return JsonCodec.stored(Ledger.class).write(ledger);
   }
 
   public static byte[] write(ClusterSpec spec) {
-    return bytes(Specs.CODEC.write(spec));
+    return bytes(tree(ClusterSpec.class, spec));
   }
 
   public static byte[] write(ObserveResponse response) {
-    return bytes(Responses.CODEC.write(response));
-  }
-
-  public static byte[] write(SwarmJoinTokenMessage secret) {
-    return bytes(Secrets.CODEC.write(secret));
+    return bytes(tree(ObserveResponse.class, response));
   }
 
   public static byte[] write(StepRequest.Known request, StepPayload payload) {
     SequencedMap<String, JsonValue> fields = new LinkedHashMap<>();
-    fields.put("request", Requests.CODEC.write(request));
-    payload.token().ifPresent(secret -> fields.put(TOKEN, Secrets.CODEC.write(secret)));
-    payload.stack().ifPresent(stack -> fields.put(STACK, Stacks.CODEC.write(stack)));
+    fields.put("request", tree(StepRequest.Known.class, request));
+    payload
+        .token()
+        .ifPresent(secret -> fields.put(TOKEN, tree(SwarmJoinTokenMessage.class, secret)));
+    payload.stack().ifPresent(stack -> fields.put(STACK, tree(RenderedStack.class, stack)));
     payload
         .certificates()
-        .ifPresent(certificates -> fields.put(CERTIFICATES, Bundles.CODEC.write(certificates)));
-    payload.storage().ifPresent(storage -> fields.put(STORAGE, Storage.CODEC.write(storage)));
+        .ifPresent(
+            certificates -> fields.put(CERTIFICATES, tree(CertificateBundle.class, certificates)));
+    payload
+        .storage()
+        .ifPresent(storage -> fields.put(STORAGE, tree(StorageCertificates.class, storage)));
     if (!payload.registries().isEmpty()) {
       fields.put(
           REGISTRIES,
-          Registries.CODEC.write(new RegistryRequest.ApplyCredentials(payload.registries())));
+          tree(
+              RegistryRequest.ApplyCredentials.class,
+              new RegistryRequest.ApplyCredentials(payload.registries())));
     }
     return bytes(new JsonValue.Fields(fields));
   }
@@ -128,7 +85,7 @@ public final class AgentProtocol {
   public static Observation readObservation(byte[] utf8) {
     JsonValue json = JsonText.parse(utf8, JsonLimits.CLUSTER);
     try {
-      return (Observation) read(Observations.CODEC, json);
+      return read(Observation.class, json);
     } catch (UnknownVariantException e) {
       return newerAgent(e);
     }
@@ -138,7 +95,7 @@ public final class AgentProtocol {
   public static ObserveResponse readObserveResponse(byte[] utf8) {
     JsonValue json = JsonText.parse(utf8, JsonLimits.OBSERVATION);
     try {
-      return (ObserveResponse) read(Responses.CODEC, json);
+      return read(ObserveResponse.class, json);
     } catch (UnknownVariantException e) {
       var fields = ((JsonValue.Fields) json).fields();
       return new ObserveResponse(
@@ -154,10 +111,6 @@ public final class AgentProtocol {
         "the agent is newer than this manager: " + unknown.getMessage(), Duration.ZERO);
   }
 
-  public static SwarmJoinTokenMessage readSecret(byte[] utf8) {
-    return (SwarmJoinTokenMessage) read(Secrets.CODEC, JsonText.parse(utf8, JsonLimits.MESSAGE));
-  }
-
   public static StepEnvelope readEnvelope(byte[] utf8) {
     JsonValue json = JsonText.parse(utf8, JsonLimits.MESSAGE);
     if (!(json instanceof JsonValue.Fields(var fields))) {
@@ -165,17 +118,16 @@ public final class AgentProtocol {
     }
     StepPayload payload =
         new StepPayload(
-            optionalField(fields, TOKEN)
-                .map(token -> (SwarmJoinTokenMessage) read(Secrets.CODEC, token)),
-            optionalField(fields, STACK).map(stack -> (RenderedStack) read(Stacks.CODEC, stack)),
+            optionalField(fields, TOKEN).map(token -> read(SwarmJoinTokenMessage.class, token)),
+            optionalField(fields, STACK).map(stack -> read(RenderedStack.class, stack)),
             optionalField(fields, CERTIFICATES)
-                .map(certificates -> (CertificateBundle) read(Bundles.CODEC, certificates)),
+                .map(certificates -> read(CertificateBundle.class, certificates)),
             optionalField(fields, REGISTRIES)
-                .map(all -> (RegistryRequest.ApplyCredentials) read(Registries.CODEC, all))
+                .map(all -> read(RegistryRequest.ApplyCredentials.class, all))
                 .map(RegistryRequest.ApplyCredentials::credentials)
                 .orElse(List.of()),
             optionalField(fields, STORAGE)
-                .map(storage -> (StorageCertificates) read(Storage.CODEC, storage)));
+                .map(storage -> read(StorageCertificates.class, storage)));
     return new StepEnvelope(request(fields.getOrDefault("request", new JsonValue.Null())), payload);
   }
 
@@ -190,7 +142,7 @@ public final class AgentProtocol {
 
   private static StepRequest request(JsonValue json) {
     try {
-      return (StepRequest) read(Requests.CODEC, json);
+      return read(StepRequest.Known.class, json);
     } catch (UnknownVariantException e) {
       return unsupported(json);
     }
@@ -208,7 +160,7 @@ public final class AgentProtocol {
   }
 
   private static Fence fence(JsonValue json) {
-    return (Fence) read(Requests.FENCE, json);
+    return read(Fence.class, json);
   }
 
   /**
@@ -218,7 +170,7 @@ public final class AgentProtocol {
   public static StepResult readResult(byte[] utf8) {
     JsonValue json = JsonText.parse(utf8, JsonLimits.MESSAGE);
     try {
-      return (StepResult) read(Results.CODEC, json);
+      return read(StepResult.class, json);
     } catch (UnknownVariantException e) {
       return new StepResult.Retry("the agent is newer than this manager: " + e.getMessage());
     }
@@ -229,19 +181,23 @@ public final class AgentProtocol {
    * none.
    */
   public static Ledger readLedger(byte[] utf8) {
-    return (Ledger) read(Ledgers.CODEC, JsonText.parse(utf8, JsonLimits.CLUSTER));
+    return JsonCodec.stored(Ledger.class).read(utf8);
   }
 
   public static ClusterSpec readSpec(byte[] utf8) {
-    return (ClusterSpec) read(Specs.CODEC, JsonText.parse(utf8, JsonLimits.CLUSTER));
+    return read(ClusterSpec.class, JsonText.parse(utf8, JsonLimits.CLUSTER));
   }
 
-  private static Object read(TypeCodec codec, JsonValue json) {
+  private static <T> T read(Class<T> type, JsonValue json) {
     try {
-      return codec.read(json);
+      return type.cast(JsonCodec.messageCodec(type).read(json));
     } catch (DecodeException e) {
       throw e.withPathPrefix("$");
     }
+  }
+
+  private static JsonValue tree(Class<?> type, Object value) {
+    return JsonCodec.messageCodec(type).write(value);
   }
 
   private static byte[] bytes(JsonValue json) {

@@ -11,29 +11,42 @@ import org.personalcontainers.core.spec.StoredDefault;
  * This class is thread-safe.
  */
 public final class JsonCodec<T> {
+  /** Reflection is slow, so the codec of each type is created once, on first use. */
+  private static final ClassValue<TypeCodec> MESSAGE_CODECS =
+      new ClassValue<>() {
+        @Override
+        protected TypeCodec computeValue(Class<?> type) {
+          return new CodecFactory().of(type);
+        }
+      };
+
   private final Class<T> type;
   private final TypeCodec codec;
   private final JsonLimits limits;
 
-  private JsonCodec(Class<T> type, JsonLimits limits, CodecFactory factory) {
+  private JsonCodec(Class<T> type, JsonLimits limits, TypeCodec codec) {
     this.type = type;
-    this.codec = factory.of(type);
+    this.codec = codec;
     this.limits = limits;
   }
 
   /** Returns a codec for messages of up to 1 MiB. */
   public static <T> JsonCodec<T> of(Class<T> type) {
-    return new JsonCodec<>(type, JsonLimits.MESSAGE, new CodecFactory());
+    return new JsonCodec<>(type, JsonLimits.MESSAGE, MESSAGE_CODECS.get(type));
   }
 
   /** Returns a codec for cluster state or node status of up to 8 MiB. */
   public static <T> JsonCodec<T> large(Class<T> type) {
-    return new JsonCodec<>(type, JsonLimits.CLUSTER, new CodecFactory());
+    return new JsonCodec<>(type, JsonLimits.CLUSTER, MESSAGE_CODECS.get(type));
   }
 
   /** Returns a codec for documents and state files, which applies {@link StoredDefault}. */
   public static <T> JsonCodec<T> stored(Class<T> type) {
-    return new JsonCodec<>(type, JsonLimits.CLUSTER, CodecFactory.forStoredState());
+    return new JsonCodec<>(type, JsonLimits.CLUSTER, CodecFactory.forStoredState().of(type));
+  }
+
+  static TypeCodec messageCodec(Class<?> type) {
+    return MESSAGE_CODECS.get(type);
   }
 
   /** Encodes a value. Equal values produce identical bytes. */

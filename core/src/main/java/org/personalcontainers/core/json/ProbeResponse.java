@@ -7,6 +7,4 @@ import java.util.Optional;
  *
  * @param status empty if the agent could not connect
  */
-public record ProbeResponse(Optional<Integer> status) {
-  public static final String PATH = "/v1/internal-ingress/probe";
-}
+public record ProbeResponse(Optional<Integer> status) {}

@@ -14,8 +14,6 @@ import org.personalcontainers.core.spec.VolumeName;
  * @param complete false if there were too many files to report
  */
 public record BrickFileReport(String client, long freeBytes, List<Copy> copies, boolean complete) {
-  public static final String PATH = "/v1/brick-files";
-
   /** The maximum number of files in a request. */
   public static final int MAX_FILES = 1000;
 

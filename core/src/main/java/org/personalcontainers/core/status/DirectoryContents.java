@@ -12,8 +12,6 @@ import java.util.Optional;
  */
 public record DirectoryContents(
     long files, long bytes, Optional<Instant> lastChange, boolean complete, List<String> users) {
-  public static final String PATH = "/v1/directory-contents";
-
   public DirectoryContents {
     users = List.copyOf(users);
   }

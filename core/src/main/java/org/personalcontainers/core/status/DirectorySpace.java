@@ -8,8 +8,6 @@ import java.util.Optional;
  * @param usedBytes a lower bound if the measurement ran out of time; 0 if the directory is missing
  */
 public record DirectorySpace(long usedBytes, long freeBytes) {
-  public static final String PATH = "/v1/directory-space";
-
   /** Returns why a copy of this directory does not fit into the target, if it does not. */
   public Optional<String> shortage(DirectorySpace target) {
     // Gluster keeps a reserve, and stores metadata for each file.

@@ -191,7 +191,7 @@ class MalformedJsonTest {
         List.of(
             () -> AgentProtocol.readObservation(bytes),
             () -> AgentProtocol.readObserveResponse(bytes),
-            () -> AgentProtocol.readSecret(bytes),
+            () -> JsonCodec.of(SwarmJoinTokenMessage.class).read(bytes),
             () -> AgentProtocol.readEnvelope(bytes),
             () -> AgentProtocol.readRequest(bytes),
             () -> AgentProtocol.readResult(bytes),

@@ -163,7 +163,7 @@ final class OpenApiGenerator {
     }
     Map<String, Object> content =
         switch (endpoint.content()) {
-          case JSON -> json(type);
+          case JSON, LARGE_JSON -> json(type);
           // OpenAPI 3.1 cannot describe the items of a stream.
           case EVENT_STREAM ->
               object(

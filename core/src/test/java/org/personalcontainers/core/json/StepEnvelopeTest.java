@@ -59,7 +59,8 @@ class StepEnvelopeTest {
   void roundTripsWithAndWithoutToken() {
     assertRoundTrips(StepPayload.of(SECRET));
     assertRoundTrips(StepPayload.NONE);
-    assertEquals(SECRET, AgentProtocol.readSecret(AgentProtocol.write(SECRET)));
+    JsonCodec<SwarmJoinTokenMessage> codec = JsonCodec.of(SwarmJoinTokenMessage.class);
+    assertEquals(SECRET, codec.read(codec.write(SECRET)));
   }
 
   @Test

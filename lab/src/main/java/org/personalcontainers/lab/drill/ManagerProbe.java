@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.agent.server.AgentInfo;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
@@ -21,6 +20,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.lab.cluster.DaemonSocket;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.RealNode;
+import org.personalcontainers.transport.agent.AgentInfo;
 
 /** Queries the managers and agents of a cluster during a drill. */
 record ManagerProbe(DrillContext context) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.NodeName;
@@ -25,7 +26,6 @@ import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TlsIdentity;
 import org.personalcontainers.transport.join.JoinChallenge;
-import org.personalcontainers.transport.join.JoinCodecs;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
@@ -93,8 +93,8 @@ final class JoinReplayAttack {
             new JoiningNode(new NodeName("pi2"), new IpAddress("192.0.2.9"), "replay"),
             Nonce.generate(new SecureRandom()));
     ClientResponse response =
-        client.call("POST", "/v1/join", JoinCodecs.HELLO.write(hello), TIMEOUT);
-    JoinChallenge challenge = JoinCodecs.CHALLENGE.read(response.body());
+        client.call("POST", "/v1/join", JsonCodec.of(JoinHello.class).write(hello), TIMEOUT);
+    JoinChallenge challenge = JsonCodec.of(JoinChallenge.class).read(response.body());
     JoinTranscript transcript =
         new JoinTranscript(
             joinFile.cluster(),
@@ -117,8 +117,8 @@ final class JoinReplayAttack {
 
   private static String sendPoll(BoundedHttpClient client, JoinPoll poll) throws IOException {
     ClientResponse response =
-        client.call("POST", "/v1/join/proof", JoinCodecs.POLL.write(poll), TIMEOUT);
-    JoinDecision decision = JoinCodecs.DECISION.read(response.body());
+        client.call("POST", "/v1/join/proof", JsonCodec.of(JoinPoll.class).write(poll), TIMEOUT);
+    JoinDecision decision = JsonCodec.of(JoinDecision.class).read(response.body());
     return decision.toString();
   }
 

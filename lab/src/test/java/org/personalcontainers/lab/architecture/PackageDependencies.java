@@ -22,6 +22,8 @@ record PackageDependencies(String root) {
       Map.ofEntries(
           Map.entry("acme.dns", Set.of()),
           Map.entry("transport.disk", Set.of()),
+          Map.entry(
+              "transport.agent", Set.of("transport.disk", "transport.http", "transport.join")),
           Map.entry("transport.acceptor", Set.of()),
           Map.entry("transport.identity", Set.of("transport.disk")),
           Map.entry("transport.http", Set.of("transport.acceptor", "transport.identity")),
@@ -55,6 +57,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.api",
               Set.of(
+                  "manager.agents",
                   "manager.alerts",
                   "manager.certificates",
                   "manager.cluster",
@@ -99,12 +102,14 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.exec",
               Set.of(
+                  "manager.agents",
                   "manager.cluster",
                   "manager.reconciler",
                   "manager.stack",
                   "manager.store",
                   "manager.user")),
-          Map.entry("manager.heal", Set.of("manager.cluster", "manager.operation")),
+          Map.entry(
+              "manager.heal", Set.of("manager.agents", "manager.cluster", "manager.operation")),
           Map.entry("manager.user", Set.of("manager.join", "manager.store")),
           Map.entry("manager.agents", Set.of("manager.reconciler")),
           Map.entry("manager.peer.jgroups", Set.of()),
@@ -153,6 +158,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.cluster",
               Set.of(
+                  "manager.agents",
                   "manager.encryption",
                   "manager.events",
                   "manager.history",
@@ -192,6 +198,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.spec",
               Set.of(
+                  "manager.agents",
                   "manager.cluster",
                   "manager.history",
                   "manager.join",
@@ -226,6 +233,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.doctor",
               Set.of(
+                  "manager.agents",
                   "manager.certificates",
                   "manager.cluster",
                   "manager.reconciler",
@@ -235,7 +243,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.operation",
               Set.of("manager.cluster", "manager.preview", "manager.reconciler", "manager.stack")),
-          Map.entry("manager.usage", Set.of()),
+          Map.entry("manager.usage", Set.of("manager.agents")),
           Map.entry(
               "manager.registry",
               Set.of(
@@ -252,6 +260,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.stack",
               Set.of(
+                  "manager.agents",
                   "manager.cluster",
                   "manager.encryption",
                   "manager.events",

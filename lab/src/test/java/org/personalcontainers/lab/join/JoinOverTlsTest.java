@@ -38,7 +38,6 @@ import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TlsIdentity;
 import org.personalcontainers.transport.join.JoinChallenge;
-import org.personalcontainers.transport.join.JoinCodecs;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
@@ -275,8 +274,8 @@ class JoinOverTlsTest {
     RemotePeer.Unauthenticated server =
         assertInstanceOf(RemotePeer.Unauthenticated.class, client.peer(TIMEOUT));
     ClientResponse response =
-        client.call("POST", "/v1/join", JoinCodecs.HELLO.write(hello), TIMEOUT);
-    JoinChallenge challenge = JoinCodecs.CHALLENGE.read(response.body());
+        client.call("POST", "/v1/join", JsonCodec.of(JoinHello.class).write(hello), TIMEOUT);
+    JoinChallenge challenge = JsonCodec.of(JoinChallenge.class).read(response.body());
     JoinTranscript transcript =
         new JoinTranscript(
             JoinTestCluster.HOME,
@@ -291,7 +290,10 @@ class JoinOverTlsTest {
   }
 
   private static JoinDecision sendPoll(BoundedHttpClient client, JoinPoll poll) throws IOException {
-    return JoinCodecs.DECISION.read(
-        client.call("POST", "/v1/join/proof", JoinCodecs.POLL.write(poll), TIMEOUT).body());
+    return JsonCodec.of(JoinDecision.class)
+        .read(
+            client
+                .call("POST", "/v1/join/proof", JsonCodec.of(JoinPoll.class).write(poll), TIMEOUT)
+                .body());
   }
 }

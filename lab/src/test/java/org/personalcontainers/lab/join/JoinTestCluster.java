@@ -13,11 +13,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -44,9 +41,10 @@ import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.reconciler.Stopwatch;
 import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
-import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -92,10 +90,9 @@ final class JoinTestCluster implements AutoCloseable {
                 new EventLog(new NodeName("pi1"), InstantSource.system()))
             .router();
     Caller root = new Caller("root", UserRole.ADMIN, "local");
-    SortedMap<String, RequestHandler> handlers =
-        new JoinRequestEndpoints(admission).agentHandlers();
+    List<AgentRoute> handlers = new ArrayList<>(new JoinRequestEndpoints(admission).routes());
     for (var endpoint : List.of(ApiEndpoints.PLAN_BOOTSTRAP, ApiEndpoints.BOOTSTRAP)) {
-      handlers.put(endpoint.toString(), request -> bootstrap.handle(request, root));
+      handlers.add(new AgentRoute(endpoint, request -> bootstrap.handle(request, root)));
     }
     listen("manager", handlers);
     this.manager = BoundedHttpClient.unix(socket("manager"));
@@ -114,7 +111,7 @@ final class JoinTestCluster implements AutoCloseable {
     return directory.resolve(name + ".sock");
   }
 
-  private void listen(String name, Map<String, RequestHandler> handlers) throws IOException {
+  private void listen(String name, List<AgentRoute> handlers) throws IOException {
     BoundedHttpServer server =
         BoundedHttpServer.unix(
             socket(name),
@@ -124,10 +121,9 @@ final class JoinTestCluster implements AutoCloseable {
     open.add(server::close);
   }
 
-  private static ServerResponse route(Map<String, RequestHandler> handlers, ServerRequest request)
+  private static ServerResponse route(List<AgentRoute> handlers, ServerRequest request)
       throws InterruptedException {
-    return Optional.ofNullable(handlers.get(request.method() + " " + request.path()))
-        .orElse(unknown -> ServerResponse.text(404, "no such endpoint"))
+    return AgentRoute.dispatch(handlers, _ -> ServerResponse.text(404, "no such endpoint"))
         .handle(request);
   }
 
@@ -140,10 +136,15 @@ final class JoinTestCluster implements AutoCloseable {
         new TestAgent(name, lastOctet, new JoinFile(HOME, key, contacts), stateDirectory);
     open.add(agent::close);
     if (name.equals("pi1") && stateDirectory.equals("pi1")) {
-      LocalJoinEndpoints localEndpoints = agent.joinService.localEndpoints();
-      SortedMap<String, RequestHandler> handlers = new TreeMap<>(localEndpoints.forUsers(List::of));
-      handlers.putAll(localEndpoints.forManager(Optional::empty));
-      listen("agent", handlers);
+      LocalJoinEndpoints local = agent.joinService.localEndpoints();
+      listen(
+          "agent",
+          List.of(
+              AgentRoute.of(AgentEndpoints.LIST_JOIN_REQUESTS, _ -> local.joinRequests(List::of)),
+              AgentRoute.of(AgentEndpoints.GET_BOOTSTRAP_CANDIDATES, _ -> local.candidates()),
+              AgentRoute.of(
+                  AgentEndpoints.CLAIM, (_, request) -> local.claim(request, Optional::empty)),
+              AgentRoute.of(AgentEndpoints.ADMIT, (_, addressed) -> local.admit(addressed))));
     }
     return agent;
   }
@@ -180,7 +181,7 @@ final class JoinTestCluster implements AutoCloseable {
                   log::add),
               Optional.of(joinFile));
       int port = lastOctet <= 13 && stateDirectory.equals(name) ? ports.get(lastOctet - 11) : 0;
-      Map<String, RequestHandler> joinHandlers = joinService.joinEndpoints().handlers();
+      List<AgentRoute> joinHandlers = joinService.joinEndpoints().routes();
       this.server =
           BoundedHttpServer.tls(
               new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
@@ -190,7 +191,7 @@ final class JoinTestCluster implements AutoCloseable {
       joinService.start();
     }
 
-    private ServerResponse handle(Map<String, RequestHandler> joinHandlers, ServerRequest request)
+    private ServerResponse handle(List<AgentRoute> joinHandlers, ServerRequest request)
         throws InterruptedException {
       if (request.path().startsWith("/v1/join")) {
         return route(joinHandlers, request);

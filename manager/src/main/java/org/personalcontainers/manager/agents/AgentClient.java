@@ -3,6 +3,7 @@ package org.personalcontainers.manager.agents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.ObserveResponse;
@@ -15,10 +16,11 @@ import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.reconciler.ObserveResult;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.http.AgentErrorException;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestNotSentException;
-import org.personalcontainers.transport.http.RequestTarget;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
 /** The leader's side of the agent protocol. Calls block, with timeouts. */
@@ -37,10 +39,9 @@ final class AgentClient {
       "check whether the step took effect; if it needs approval again, run: pcctl cluster"
           + " approvals";
 
-  private static final int LONG_POLL_SECONDS = 25;
+  private static final long LONG_POLL_SECONDS = 25;
   private static final Duration WATCH_TIMEOUT = Duration.ofSeconds(LONG_POLL_SECONDS + 20);
 
-  private static final RequestTarget OBSERVATION = RequestTarget.of("/v1/observation");
   private static final int MAX_ERROR_LENGTH = 300;
 
   private static final String INVALID_FENCE_SIGNATURE =
@@ -63,20 +64,13 @@ final class AgentClient {
       RevokedKeys revokedKeys,
       FenceSigner signer,
       DiskRollbackDetector rollbackDetector) {
-    RequestTarget target =
-        OBSERVATION
-            .with("epoch", Long.toString(fence.epoch()))
-            .with("term", Long.toString(fence.term()))
-            .with("revision", Long.toString(fence.revision()))
-            .with("within", Long.toString(maxAgeMillis))
-            .with("revoked", revokedKeys.toString())
-            .with("signature", signer.sign(fence).orElse(""));
+    var call =
+        AgentEndpoints.fenced(AgentEndpoints.OBSERVE, fence)
+            .with(AgentEndpoints.WITHIN, maxAgeMillis)
+            .with(AgentEndpoints.REVOKED, revokedKeys.toString())
+            .withOptional(AgentEndpoints.SIGNATURE, signer.sign(fence));
     try {
-      ClientResponse response = agent.get(target.toString(), OBSERVE_TIMEOUT);
-      if (response.status() != 200) {
-        return new ObserveResult.Failure(errorMessage(response));
-      }
-      ObserveResponse observed = AgentProtocol.readObserveResponse(response.body());
+      ObserveResponse observed = decode(agent.call(call, OBSERVE_TIMEOUT));
       rollbackDetector.check(observed);
       return toResult(observed, fence, signer);
     } catch (IOException | DecodeException e) {
@@ -89,16 +83,19 @@ final class AgentClient {
    * observation if a new one is slow, because Docker and Gluster are slow without quorum.
    */
   static Observation observeReadOnly(BoundedHttpClient agent, Duration timeout) {
+    var call =
+        AgentEndpoints.OBSERVE
+            .with(AgentEndpoints.WITHIN, 1000L)
+            .with(AgentEndpoints.LATEST_AFTER, 1L);
     try {
-      ClientResponse response =
-          agent.get(
-              OBSERVATION.with("within", "1000").with("latestAfter", "1").toString(), timeout);
-      return response.status() == 200
-          ? AgentProtocol.readObserveResponse(response.body()).observation()
-          : new Observation.Unreachable(errorMessage(response), Duration.ZERO);
+      return decode(agent.call(call, timeout)).observation();
     } catch (IOException | DecodeException e) {
       return new Observation.Unreachable(describe(e), Duration.ZERO);
     }
+  }
+
+  private static ObserveResponse decode(ClientResponse response) throws AgentErrorException {
+    return AgentProtocol.readObserveResponse(response.orThrow().body());
   }
 
   private static ObserveResult toResult(
@@ -121,16 +118,14 @@ final class AgentClient {
    * @return the new hash, or empty if nothing changed
    */
   static Optional<String> watch(BoundedHttpClient agent, String hash) throws IOException {
-    RequestTarget target =
-        OBSERVATION.with("hash", hash).with("wait", Integer.toString(LONG_POLL_SECONDS));
-    ClientResponse response = agent.get(target.toString(), WATCH_TIMEOUT);
-    return switch (response.status()) {
-      case 200 ->
-          Optional.of(
-              requireChanged(hash, AgentProtocol.readObserveResponse(response.body()).hash()));
-      case 204 -> Optional.empty();
-      default -> throw new IOException(errorMessage(response));
-    };
+    var call =
+        AgentEndpoints.OBSERVE
+            .with(ApiParameters.HASH, hash)
+            .with(ApiParameters.WAIT, LONG_POLL_SECONDS);
+    ClientResponse response = agent.call(call, WATCH_TIMEOUT);
+    return response.status() == 204
+        ? Optional.empty()
+        : Optional.of(requireChanged(hash, decode(response).hash()));
   }
 
   /**
@@ -152,25 +147,15 @@ final class AgentClient {
 
   static TokenResult fetchJoinToken(
       BoundedHttpClient via, SwarmStep.JoinSwarm join, Duration timeout) {
-    RequestTarget target =
-        RequestTarget.of("/v1/join-token")
-            .with("swarm", join.swarm().toString())
-            .with("role", role(join));
+    var call =
+        AgentEndpoints.GET_JOIN_TOKEN
+            .with(AgentEndpoints.SWARM, join.swarm())
+            .with(AgentEndpoints.ROLE, join.role());
     try {
-      ClientResponse response = via.get(target.toString(), timeout);
-      return response.status() == 200
-          ? new TokenResult.Granted(AgentProtocol.readSecret(response.body()))
-          : new TokenResult.Denied(errorMessage(response));
-    } catch (IOException | DecodeException e) {
+      return new TokenResult.Granted(via.send(call, timeout));
+    } catch (IOException e) {
       return new TokenResult.Denied(describe(e));
     }
-  }
-
-  private static String role(SwarmStep.JoinSwarm join) {
-    return switch (join.role()) {
-      case MANAGER -> "manager";
-      case WORKER -> "worker";
-    };
   }
 
   /**
@@ -181,10 +166,10 @@ final class AgentClient {
       BoundedHttpClient agent, Fence fence, NodeStep step, StepPayload payload) {
     byte[] body = AgentProtocol.write(new StepRequest.Known(fence, step), payload);
     try {
-      ClientResponse response = agent.call("POST", "/v1/steps", body, STEP_TIMEOUT);
-      return response.status() == 200
-          ? AgentProtocol.readResult(response.body())
-          : new StepResult.Retry(errorMessage(response));
+      ClientResponse response = agent.call(AgentEndpoints.RUN_STEP.call(), body, STEP_TIMEOUT);
+      return AgentProtocol.readResult(response.orThrow().body());
+    } catch (AgentErrorException e) {
+      return new StepResult.Retry(describe(e));
     } catch (RequestNotSentException e) {
       return new StepResult.Retry("the step was not sent: " + describe(e));
     } catch (IOException | DecodeException e) {
@@ -196,17 +181,7 @@ final class AgentClient {
   }
 
   private static String describe(Exception e) {
-    return truncate(String.valueOf(e.getMessage()));
-  }
-
-  private static String errorMessage(ClientResponse response) {
-    return "the agent returned status "
-        + response.status()
-        + ": "
-        + truncate(response.errorMessage());
-  }
-
-  private static String truncate(String text) {
+    String text = String.valueOf(e.getMessage());
     return text.length() <= MAX_ERROR_LENGTH ? text : text.substring(0, MAX_ERROR_LENGTH) + " ...";
   }
 }

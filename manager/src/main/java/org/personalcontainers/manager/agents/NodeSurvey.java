@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.NodeHealth;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 
@@ -36,9 +36,6 @@ public record NodeSurvey(
     Observation observation) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** The part of the response to /v1/node that holds the fence. */
-  public record AgentFence(Optional<Fence> fence) {}
-
   /** Asks all nodes in parallel. Blocks for several seconds. */
   public static SortedMap<NodeName, NodeSurvey> of(
       Collection<NodeSpec> nodes, AgentConnector connector) {
@@ -56,11 +53,11 @@ public record NodeSurvey(
 
   private static NodeSurvey of(BoundedHttpClient agent) {
     try (agent) {
-      ClientResponse info = agent.get("/v1/node", TIMEOUT);
+      ClientResponse info = agent.call(AgentEndpoints.GET_NODE.call(), TIMEOUT);
       return new NodeSurvey(
           true,
-          info.status() == 403,
-          decode(info, AgentFence.class).flatMap(AgentFence::fence),
+          info.status() == ErrorCode.FORBIDDEN.status(),
+          fence(info),
           health(agent),
           AgentClient.observeReadOnly(agent, TIMEOUT));
     } catch (IOException e) {
@@ -75,18 +72,16 @@ public record NodeSurvey(
 
   private static Optional<NodeHealth> health(BoundedHttpClient agent) {
     try {
-      return decode(agent.get("/v1/health", TIMEOUT), NodeHealth.class);
+      return Optional.of(agent.send(AgentEndpoints.GET_HEALTH.call(), TIMEOUT));
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
-  private static <T> Optional<T> decode(ClientResponse response, Class<T> type) {
+  private static Optional<Fence> fence(ClientResponse info) {
     try {
-      return response.isSuccess()
-          ? Optional.of(JsonCodec.of(type).read(response.body()))
-          : Optional.empty();
-    } catch (DecodeException e) {
+      return info.decode(AgentEndpoints.GET_NODE).fence();
+    } catch (IOException e) {
       return Optional.empty();
     }
   }

@@ -4,27 +4,20 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.cluster.ClusterAccess;
-import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.JoinKeyRepository;
 import org.personalcontainers.manager.join.NodeAdmission;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
-import org.personalcontainers.manager.registry.RegistryGateway;
-import org.personalcontainers.manager.stack.BindSourceUploads;
-import org.personalcontainers.manager.stack.ExternalResourceCheck;
-import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.UsageMonitor;
-import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Adapts node admission and the join key repository to the API's interfaces. */
@@ -37,13 +30,7 @@ public final class ApiWiring {
       ClusterAccess cluster,
       NodeAdmission admission,
       JoinKeyRepository repository,
-      StackLogSource logs,
-      StackTaskLookup.Source tasks,
-      DockerVolumeSource volumes,
-      Function<NodeSpec, BoundedHttpClient> agents,
-      RegistryGateway registries,
-      BindSourceUploads.Sink uploads,
-      ExternalResourceCheck.Source resources,
+      AgentConnector agents,
       EventLog eventLog,
       UsageMonitor usage,
       Supplier<Optional<HealthMonitor>> health,
@@ -55,13 +42,7 @@ public final class ApiWiring {
         new AdmissionsAdapter(admission),
         new JoinKeysAdapter(repository),
         () -> ClusterCaRecords.clusterCa(cluster.documents()),
-        logs,
-        tasks,
-        volumes,
         agents,
-        registries,
-        uploads,
-        resources,
         eventLog,
         usage,
         health,

@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -17,26 +16,20 @@ import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.alerts.AlertService;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
-import org.personalcontainers.manager.cluster.DirectorySpaceSource;
-import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.doctor.ClusterDoctor;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.exec.ExecRelay;
-import org.personalcontainers.manager.heal.BrickFileSource;
 import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.recovery.ClusterRecovery;
-import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.registry.RegistryLogins;
 import org.personalcontainers.manager.spec.VolumeReplicationService;
 import org.personalcontainers.manager.stack.BindSourceUploads;
-import org.personalcontainers.manager.stack.ExternalResourceCheck;
-import org.personalcontainers.manager.stack.NodeTaskLookup;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -47,7 +40,6 @@ import org.personalcontainers.manager.user.UserAuthenticator;
 import org.personalcontainers.manager.user.UserRepository;
 import org.personalcontainers.manager.user.UserRequestException;
 import org.personalcontainers.manager.user.UserService;
-import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -70,13 +62,7 @@ public final class ManagerApi implements RequestHandler {
       Admissions admissions,
       JoinKeyService joinKeys,
       Supplier<Optional<ClusterCa>> ca,
-      StackLogSource logs,
-      StackTaskLookup.Source tasks,
-      DockerVolumeSource volumes,
-      Function<NodeSpec, BoundedHttpClient> agents,
-      RegistryGateway registries,
-      BindSourceUploads.Sink uploads,
-      ExternalResourceCheck.Source resources,
+      AgentConnector agents,
       EventLog eventLog,
       UsageMonitor usage,
       Supplier<Optional<HealthMonitor>> health,
@@ -89,11 +75,7 @@ public final class ManagerApi implements RequestHandler {
         new UserRepository(cluster::documents, cluster::write, dependencies.clock());
     this.context =
         new ApiContext(
-            cluster,
-            dependencies.clock(),
-            dependencies.eventLog(),
-            dependencies.volumes(),
-            DirectorySpaceSource.of(dependencies.agents()));
+            cluster, dependencies.clock(), dependencies.eventLog(), dependencies.agents());
     this.authenticator = new UserAuthenticator(users);
     List<ApiRoute> routes = new ArrayList<>(routes(dependencies, context, users));
     routes.add(
@@ -104,19 +86,13 @@ public final class ManagerApi implements RequestHandler {
                 request -> forwarder.handle(request),
                 Duration.ofSeconds(1))
             .route());
-    routes.add(nodeTasksRoute(dependencies, context));
+
     this.router = new ApiRouter(routes, authenticator::refresh);
   }
 
   /** Sets the handler through which watch streams read from the leader. */
   public void setForwarder(RequestHandler handler) {
     forwarder = handler;
-  }
-
-  private static ApiRoute nodeTasksRoute(Dependencies dependencies, ApiContext context) {
-    NodeTaskLookup lookup = new NodeTaskLookup(context, dependencies.agents());
-    return ApiRoute.of(
-        ApiEndpoints.LIST_NODE_TASKS, request -> lookup.list(request.path(ApiParameters.NODE)));
   }
 
   private static List<ApiRoute> routes(
@@ -135,43 +111,37 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new EventEndpoints(context).all());
     routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new OperationEndpoints(context).all());
-    VolumeReplicationService replication =
-        new VolumeReplicationService(context, dependencies.agents());
+    VolumeReplicationService replication = new VolumeReplicationService(context);
     routes.add(
         ApiRoute.of(
             ApiEndpoints.REPLICATE_VOLUME,
             (request, body) ->
                 replication.replicate(request, request.path(ApiParameters.VOLUME), body.from())));
-    routes.add(new NodeSafetyEndpoint(context, dependencies.tasks(), dependencies.self()).route());
+    routes.add(new NodeSafetyEndpoint(context, dependencies.self()).route());
     routes.addAll(new SpecEndpoints(context).all());
-    ClusterRecovery recovery =
-        new ClusterRecovery(context, dependencies.self(), dependencies.agents()::apply);
+    ClusterRecovery recovery = new ClusterRecovery(context, dependencies.self(), context.agents());
     routes.add(ApiRoute.of(ApiEndpoints.DIAGNOSE_RECOVERY, recovery::diagnose));
     routes.add(ApiRoute.of(ApiEndpoints.REBUILD_STORE, recovery::rebuild));
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
-    StackEndpoints stacks =
-        new StackEndpoints(
-            context,
-            new BindSourceUploads(context, dependencies.uploads()),
-            dependencies.resources());
+    StackEndpoints stacks = new StackEndpoints(context, new BindSourceUploads(context));
     routes.addAll(stacks.all());
     routes.addAll(new DeployFormEndpoints(context, stacks).all());
-    routes.addAll(new StackLogEndpoints(context, dependencies.logs()).all());
-    StackTaskLookup tasks = new StackTaskLookup(context, dependencies.tasks());
+    routes.addAll(new StackLogEndpoints(context).all());
+    StackTaskLookup tasks = new StackTaskLookup(context);
     routes.add(
         ApiRoute.of(
             ApiEndpoints.LIST_STACK_TASKS,
             request -> tasks.list(request.path(ApiParameters.STACK))));
-    ExecRelay exec =
-        new ExecRelay(context, tasks, dependencies.agents(), new UserAuthenticator(users)::refresh);
+    routes.add(
+        ApiRoute.of(
+            ApiEndpoints.LIST_NODE_TASKS, request -> tasks.list(request.path(ApiParameters.NODE))));
+    ExecRelay exec = new ExecRelay(context, tasks, new UserAuthenticator(users)::refresh);
     routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(new CertificateEndpoints(context).all());
-    routes.addAll(
-        new VolumeHealEndpoints(context, BrickFileSource.of(dependencies.agents())).all());
+    routes.addAll(new VolumeHealEndpoints(context).all());
     routes.addAll(new SecretEndpoints(context).all());
     routes.addAll(new AlertEndpoints(new AlertService(context)).all());
-    routes.addAll(
-        new RegistryEndpoints(new RegistryLogins(context, dependencies.registries())).all());
+    routes.addAll(new RegistryEndpoints(new RegistryLogins(context)).all());
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
     routes.addAll(
         new UserEndpoints(
@@ -180,10 +150,7 @@ public final class ManagerApi implements RequestHandler {
                 new TokenService(users, passwords),
                 dependencies.ca())
             .all());
-    routes.addAll(
-        new DoctorEndpoints(
-                new ClusterDoctor(context, dependencies.agents()), new ApiRouter(routes))
-            .all());
+    routes.addAll(new DoctorEndpoints(new ClusterDoctor(context), new ApiRouter(routes)).all());
     return routes.stream().map(route -> requireCurrentUsers(route, context.cluster())).toList();
   }
 

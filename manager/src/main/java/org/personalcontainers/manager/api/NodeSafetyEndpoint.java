@@ -16,7 +16,7 @@ import org.personalcontainers.manager.status.StatusView;
  *
  * @param self this manager's node
  */
-record NodeSafetyEndpoint(ApiContext context, StackTaskLookup.Source tasks, NodeName self) {
+record NodeSafetyEndpoint(ApiContext context, NodeName self) {
   ApiRoute route() {
     return ApiRoute.of(ApiEndpoints.CHECK_NODE_SAFETY, this::check);
   }
@@ -26,7 +26,7 @@ record NodeSafetyEndpoint(ApiContext context, StackTaskLookup.Source tasks, Node
     ClusterSnapshot snapshot = ClusterSnapshot.of(context.lastPass());
     ClusterStatus status =
         new StatusView(context.cluster(), self).of(snapshot, context.leader(self));
-    return new NodeSafetyView(context, new StackTaskLookup(context, tasks))
+    return new NodeSafetyView(context, new StackTaskLookup(context))
         .of(request.path(ApiParameters.NODE), snapshot.input(), status.managers());
   }
 }

@@ -30,8 +30,7 @@ record RegistryEndpoints(RegistryLogins logins) {
   }
 
   private DeployStackResult update(ApiRequest request) throws InterruptedException {
-    return new ImageUpdater(logins.context(), logins.gateway(), request.path(ApiParameters.STACK))
-        .updateNow(request);
+    return new ImageUpdater(logins.context(), request.path(ApiParameters.STACK)).updateNow(request);
   }
 
   private static RegistryHost registry(ApiRequest request) {

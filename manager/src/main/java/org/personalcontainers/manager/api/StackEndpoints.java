@@ -51,7 +51,7 @@ import org.personalcontainers.manager.stack.StackView;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
 record StackEndpoints(
-    ApiContext context, BindSourceUploads uploads, ExternalResourceCheck.Source resources) {
+    ApiContext context, BindSourceUploads uploads) {
   private static final Set<PlanResponse.Kind> TRANSIENT_KINDS =
       EnumSet.of(PlanResponse.Kind.NODE, PlanResponse.Kind.DEPENDENCY, PlanResponse.Kind.SAFETY);
 
@@ -200,7 +200,7 @@ record StackEndpoints(
     StackName name = apiRequest.path(ApiParameters.STACK);
     StackUpdater updater = new StackUpdater(context, name);
     DeployStackResult change =
-        uploads.checkExisting(updater.deploy(request, edit, apiRequest, resources));
+        uploads.checkExisting(updater.deploy(request, edit, apiRequest));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     updateTracing(apiRequest);
     return change;

@@ -1,37 +1,25 @@
 package org.personalcontainers.manager.api;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.NameListFormatter;
 import org.personalcontainers.manager.stack.StackView;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** The stack logs endpoint. The agent on a swarm manager node reads the logs from Docker. */
-record StackLogEndpoints(ApiContext context, StackLogSource source) {
-
-  /** Passed unchanged to the agent. */
-  private static final List<ApiParameter<?>> FORWARDED_PARAMETERS =
-      List.of(
-          ApiParameters.LOG_TAIL,
-          ApiParameters.LOG_SINCE,
-          ApiParameters.LOG_AFTER,
-          ApiParameters.WAIT);
-
+record StackLogEndpoints(ApiContext context) {
   /** Each service needs a separate Docker request. */
   private static final int MAX_SERVICES = 40;
 
@@ -115,31 +103,17 @@ record StackLogEndpoints(ApiContext context, StackLogSource source) {
       StackList.Stack stack,
       List<ServiceName> services,
       ApiRequest apiRequest) {
-    RequestTarget target =
-        RequestTarget.of("/v1/logs")
-            .with("stack", stack.name().value())
-            .with(
-                "services",
-                services.stream().map(ServiceName::value).collect(Collectors.joining(",")));
-    for (ApiParameter<?> parameter : FORWARDED_PARAMETERS) {
-      Optional<String> value = apiRequest.query(parameter).map(String::valueOf);
-      target = value.isPresent() ? target.with(parameter.name(), value.get()) : target;
-    }
-    if (apiRequest.isSet(ApiParameters.LOG_FAILED)) {
-      target = target.with("failed", "true");
-    }
-    try {
-      return source.read(swarmManager(input), target);
-    } catch (IOException e) {
-      throw ApiException.unavailable("cannot read container logs: " + e.getMessage(), "try again");
-    }
-  }
-
-  private static NodeSpec swarmManager(PlanningInput input) {
-    return input
-        .swarm()
-        .flatMap(view -> Optional.ofNullable(input.spec().nodes().get(view.via())))
-        .orElseThrow(() -> ApiException.unavailable("no swarm manager is reachable", "try again"));
+    String names = services.stream().map(ServiceName::value).collect(Collectors.joining(","));
+    var call =
+        AgentEndpoints.GET_LOGS
+            .with(ApiParameters.STACK, stack.name())
+            .with(AgentEndpoints.SERVICES, names)
+            .withOptional(ApiParameters.LOG_TAIL, apiRequest.query(ApiParameters.LOG_TAIL))
+            .withOptional(ApiParameters.LOG_SINCE, apiRequest.query(ApiParameters.LOG_SINCE))
+            .withOptional(ApiParameters.LOG_AFTER, apiRequest.query(ApiParameters.LOG_AFTER))
+            .withOptional(ApiParameters.LOG_FAILED, apiRequest.query(ApiParameters.LOG_FAILED))
+            .withOptional(ApiParameters.WAIT, apiRequest.query(ApiParameters.WAIT));
+    return context.askSwarmManager(input, call, "read container logs");
   }
 
   /** Adds a notice with the reason for each service that has no log lines. */

@@ -4,14 +4,13 @@ import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.heal.BrickFileSource;
 import org.personalcontainers.manager.heal.SplitBrainService;
 import org.personalcontainers.manager.heal.VolumeHealService;
 
 /** Endpoints that heal volumes and resolve split-brain. */
-record VolumeHealEndpoints(ApiContext context, BrickFileSource bricks) {
+record VolumeHealEndpoints(ApiContext context) {
   List<ApiRoute> all() {
-    SplitBrainService splitBrain = new SplitBrainService(context, bricks);
+    SplitBrainService splitBrain = new SplitBrainService(context);
     return List.of(
         ApiRoute.of(
             ApiEndpoints.HEAL_VOLUME,

@@ -1,20 +1,29 @@
 package org.personalcontainers.manager.cluster;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.image.RegistryRequest;
+import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.history.SpecHistory;
 import org.personalcontainers.manager.preview.PlanView;
@@ -25,27 +34,13 @@ import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
  * Shared by all API operations: reads the cluster state and the observations, and commits changes.
  */
 public record ApiContext(
-    ClusterAccess cluster,
-    InstantSource clock,
-    EventLog eventLog,
-    DockerVolumeSource volumes,
-    DirectorySpaceSource space) {
-  /** Creates a context for work that does not move bricks. */
-  public ApiContext(
-      ClusterAccess cluster, InstantSource clock, EventLog eventLog, DockerVolumeSource volumes) {
-    this(cluster, clock, eventLog, volumes, DirectorySpaceSource.NONE);
-  }
-
-  /** Creates a context for work that does not place new volumes. */
-  public ApiContext(ClusterAccess cluster, InstantSource clock, EventLog eventLog) {
-    this(cluster, clock, eventLog, (_, _) -> new DockerVolumes(List.of()));
-  }
-
+    ClusterAccess cluster, InstantSource clock, EventLog eventLog, AgentConnector agents) {
   /** Whether a request is applied or only validated. */
   public enum RunMode {
     DRY_RUN,
@@ -232,6 +227,45 @@ public record ApiContext(
       case RaftRole.Follower(var leader, var term) -> Optional.of(leader.node());
       case RaftRole.NoLeader none -> Optional.empty();
     };
+  }
+
+  /**
+   * Calls the agent of the swarm manager that also deploys the stacks and reports their state.
+   *
+   * @param action completes the error message "cannot ..."
+   */
+  public <R> R askSwarmManager(PlanningInput input, ApiCall<?, R> call, String action) {
+    NodeSpec node =
+        input
+            .swarm()
+            .map(swarm -> input.spec().nodes().get(swarm.via()))
+            .orElseThrow(
+                () -> ApiException.unavailable("no swarm manager is reachable", "try again"));
+    try {
+      return agents.send(node, call);
+    } catch (IOException e) {
+      throw ApiException.unavailable(
+          "cannot " + action + " on " + node.name() + ": " + e.getMessage(), "try again");
+    }
+  }
+
+  public RegistryResponse queryRegistry(PlanningInput input, RegistryRequest request) {
+    return askSwarmManager(
+        input, AgentEndpoints.QUERY_REGISTRY.call(request), "query the registry");
+  }
+
+  /** Omits the nodes that do not respond. Named volumes are not part of the observations. */
+  public SortedMap<NodeName, DockerVolumes> dockerVolumes(PlanningInput input, boolean withSizes) {
+    var call = AgentEndpoints.LIST_DOCKER_VOLUMES.with(AgentEndpoints.SIZES, withSizes);
+    return agents.sendToAll(input, call, AgentConnector.TIMEOUT);
+  }
+
+  /**
+   * Returns empty if the agent does not respond. An operation checks again before it copies data.
+   */
+  public Optional<DirectorySpace> measure(NodeSpec node, HostPath directory) {
+    var call = AgentEndpoints.GET_DIRECTORY_SPACE.with(AgentEndpoints.DIRECTORY, directory);
+    return agents.trySend(node, call, Duration.ofSeconds(4));
   }
 
   /** Previews the plan for the given state, using the latest observations. */

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiParameters;
@@ -26,8 +25,6 @@ import org.personalcontainers.core.doctor.DiagnosticRequest;
 import org.personalcontainers.core.doctor.SecretRedactor;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.health.DiagnosticResult;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -42,8 +39,7 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.stack.StackRepository;
-import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.ClientResponse;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** Runs the diagnostics from this manager's copy of the state, so it needs no quorum. */
 public final class ClusterDoctor {
@@ -53,11 +49,9 @@ public final class ClusterDoctor {
   private static final int THREADS = 8;
 
   private final ApiContext context;
-  private final Function<NodeSpec, BoundedHttpClient> agents;
 
-  public ClusterDoctor(ApiContext context, Function<NodeSpec, BoundedHttpClient> agents) {
+  public ClusterDoctor(ApiContext context) {
     this.context = context;
-    this.agents = agents;
   }
 
   public DiagnosticReport run() {
@@ -91,11 +85,9 @@ public final class ClusterDoctor {
 
   private DiagnosticReport askAgent(ClusterSpec spec, NodeSpec node) {
     DiagnosticCheck check = DiagnosticCheck.on(node.name(), "agent");
-    byte[] body =
-        JsonCodec.of(DiagnosticRequest.class).write(DiagnosticRequest.of(spec, node.name()));
-    try (BoundedHttpClient agent = agents.apply(node)) {
-      DiagnosticReport report =
-          decode(agent.call("POST", "/v1/diagnostics", body, TIMEOUT), DiagnosticReport.class);
+    var call = AgentEndpoints.RUN_DIAGNOSTICS.call(DiagnosticRequest.of(spec, node.name()));
+    try {
+      DiagnosticReport report = context.agents().send(node, call, TIMEOUT);
       List<DiagnosticResult> results = new ArrayList<>(report.results());
       results.addFirst(check.passed("The agent responds."));
       return new DiagnosticReport(List.of(node.name()), results);
@@ -168,8 +160,9 @@ public final class ClusterDoctor {
     if (node == null) {
       throw ApiException.notFound("no such node: \"" + name + "\"", ApiParameters.NODE.remedy());
     }
-    try (BoundedHttpClient agent = agents.apply(node)) {
-      return redact(decode(agent.get("/v1/support-files", TIMEOUT), SupportFiles.class).files());
+    try {
+      return redact(
+          context.agents().send(node, AgentEndpoints.GET_SUPPORT_FILES.call(), TIMEOUT).files());
     } catch (IOException e) {
       throw ApiException.unavailable(
           "cannot get the support files of " + name + ": " + e.getMessage(),
@@ -205,16 +198,5 @@ public final class ClusterDoctor {
 
   private SupportFiles redact(Map<String, String> files) {
     return StoredSecrets.redactor(context.state(), context.cluster().documents()).redact(files);
-  }
-
-  private static <T> T decode(ClientResponse response, Class<T> type) throws IOException {
-    if (!response.isSuccess()) {
-      throw new IOException("status " + response.status() + ": " + response.errorMessage());
-    }
-    try {
-      return JsonCodec.large(type).read(response.body());
-    } catch (DecodeException e) {
-      throw new IOException("invalid response: " + e.getMessage(), e);
-    }
   }
 }

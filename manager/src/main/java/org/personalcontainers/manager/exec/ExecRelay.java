@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.api.AgentExecRequest;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.ExecEvent;
@@ -21,8 +21,6 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
@@ -33,8 +31,9 @@ import org.personalcontainers.manager.stack.StackAuthorizer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.manager.user.UserRequestException;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.http.AgentErrorException;
 import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.http.StreamedResponse;
 
@@ -57,13 +56,10 @@ public final class ExecRelay {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
   private static final int MAX_ERROR_BYTES = 4096;
 
-  private final JsonCodec<AgentExecRequest> requests = JsonCodec.of(AgentExecRequest.class);
-  private final JsonCodec<ExecInput> inputs = JsonCodec.of(ExecInput.class);
-  private final JsonCodec<ExecInput.Result> results = JsonCodec.of(ExecInput.Result.class);
   private final Map<String, Session> sessions = new ConcurrentHashMap<>();
   private final ApiContext context;
   private final StackTaskLookup tasks;
-  private final Function<NodeSpec, BoundedHttpClient> agents;
+
   private final UnaryOperator<Caller> refresh;
 
   private record Session(
@@ -72,17 +68,13 @@ public final class ExecRelay {
   /**
    * Creates a relay.
    *
-   * @param agents returns a new client for the agent on a node
    * @param refresh returns a caller with its current role, or throws if it has been removed
    */
-  public ExecRelay(
-      ApiContext context,
-      StackTaskLookup tasks,
-      Function<NodeSpec, BoundedHttpClient> agents,
-      UnaryOperator<Caller> refresh) {
+  public ExecRelay(ApiContext context, StackTaskLookup tasks, UnaryOperator<Caller> refresh) {
+
     this.context = context;
     this.tasks = tasks;
-    this.agents = agents;
+
     this.refresh = refresh;
   }
 
@@ -109,7 +101,7 @@ public final class ExecRelay {
       if (ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN) {
         return;
       }
-      try (BoundedHttpClient agent = agents.apply(node)) {
+      try (BoundedHttpClient agent = context.agents().connect(node)) {
         Session session = new Session(request.actor(), access, node.name(), agent);
         register(start.session(), session);
         try (StreamedResponse events = open(session, start)) {
@@ -157,8 +149,7 @@ public final class ExecRelay {
   private StreamedResponse open(Session session, AgentExecRequest start) {
     try {
       StreamedResponse response =
-          session.agent().stream(
-              "POST", "/v1/exec", Map.of(), requests.write(start), CONNECT_TIMEOUT);
+          session.agent().stream(AgentEndpoints.EXEC.call(start), CONNECT_TIMEOUT);
       if (response.status() == 200) {
         return response;
       }
@@ -212,18 +203,16 @@ public final class ExecRelay {
       throw noSession();
     }
     session.access().verify();
+    var call = AgentEndpoints.SEND_EXEC_INPUT.call(input).with(ApiParameters.EXEC_SESSION, id);
     try {
-      ClientResponse response =
-          session
-              .agent()
-              .call("POST", "/v1/exec/input?session=" + id, inputs.write(input), TIMEOUT);
-      return switch (response.status()) {
-        case 200 -> results.read(response.body());
-        case 400 -> throw ApiException.badRequest(response.errorMessage(), "fix the message");
-        case 404 -> throw noSession();
-        default -> throw new IOException(response.errorMessage());
+      return session.agent().send(call, TIMEOUT);
+    } catch (AgentErrorException e) {
+      throw switch (e.error().code()) {
+        case BAD_REQUEST -> ApiException.badRequest(e.error().message(), "fix the message");
+        case NOT_FOUND -> noSession();
+        default -> agentFailed(session, e);
       };
-    } catch (IOException | DecodeException e) {
+    } catch (IOException e) {
       throw sessions.containsKey(id) ? agentFailed(session, e) : noSession();
     }
   }

@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.heal;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -32,9 +33,10 @@ import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.heal.SplitBrainFinder.Found;
 import org.personalcontainers.manager.heal.SplitBrainFinder.Report;
 import org.personalcontainers.manager.operation.OperationService;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** Lists the files in split-brain, and starts operations that resolve them. */
-public record SplitBrainService(ApiContext context, BrickFileSource source) {
+public record SplitBrainService(ApiContext context) {
   /** Limits the size of one operation in the ledger. It allows about 200 files. */
   private static final int MAX_TASK_BYTES = 32 * 1024;
 
@@ -190,8 +192,11 @@ public record SplitBrainService(ApiContext context, BrickFileSource source) {
         if (node == null) {
           throw new IOException("the node is not in cluster.yml");
         }
+        var query = new BrickFileReport.Query(volume, host, brick.path(), files);
         BrickFileReport report =
-            source.read(node, new BrickFileReport.Query(volume, host, brick.path(), files));
+            context
+                .agents()
+                .send(node, AgentEndpoints.READ_BRICK_FILES.call(query), Duration.ofSeconds(10));
         reports.add(new Report(brick, reports.size() >= dataBricks, report));
       } catch (IOException e) {
         throw ApiException.conflict(

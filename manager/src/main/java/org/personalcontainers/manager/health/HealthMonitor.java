@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.health;
 
+import org.personalcontainers.manager.agents.AgentSource;
+import org.personalcontainers.core.health.NodeHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -87,7 +89,7 @@ public final class HealthMonitor implements AutoCloseable {
   public HealthMonitor(
       ApiContext context,
       NodeName self,
-      Function<NodeSpec, NodeHealthSource> connector,
+      Function<NodeSpec, AgentSource<NodeHealth>> connector,
       Runnable wakeReconciler) {
     this.context = context;
     this.cluster = context.cluster();
@@ -171,7 +173,7 @@ public final class HealthMonitor implements AutoCloseable {
     Set<NodeName> failedBefore = poller.failed();
     List<NodeName> awaited =
         nodes.keySet().stream().filter(node -> !failedBefore.contains(node)).toList();
-    poller.poll(nodes, awaited, NodeHealthSource.TIMEOUT.plusSeconds(1));
+    poller.poll(nodes, awaited, AgentSource.TIMEOUT.plusSeconds(1));
     Set<NodeName> failed = poller.failed();
     List<NodeName> lost =
         awaited.stream().filter(failed::contains).filter(this::isObserved).toList();

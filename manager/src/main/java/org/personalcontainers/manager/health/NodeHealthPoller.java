@@ -20,31 +20,32 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.agents.AgentSource;
 
 /** Polls the agents in parallel and keeps their latest reports. Thread-safe. */
 final class NodeHealthPoller {
   /** A report outlasts two failed polls, so that one slow response does not hide a finding. */
   private static final Duration MAX_AGE = Duration.ofSeconds(45);
 
-  private final Function<NodeSpec, NodeHealthSource> connector;
+  private final Function<NodeSpec, AgentSource<NodeHealth>> connector;
   private final InstantSource clock;
   private final Map<NodeName, PolledNode> nodes = new TreeMap<>();
 
   /** Guarded by the poller. */
   private static final class PolledNode {
     final IpAddress address;
-    final NodeHealthSource source;
+    final AgentSource<NodeHealth> source;
     Optional<HealthInput.NodeReport> report = Optional.empty();
     boolean failed;
     boolean polling;
 
-    PolledNode(IpAddress address, NodeHealthSource source) {
+    PolledNode(IpAddress address, AgentSource<NodeHealth> source) {
       this.address = address;
       this.source = source;
     }
   }
 
-  NodeHealthPoller(Function<NodeSpec, NodeHealthSource> connector, InstantSource clock) {
+  NodeHealthPoller(Function<NodeSpec, AgentSource<NodeHealth>> connector, InstantSource clock) {
     this.connector = connector;
     this.clock = clock;
   }

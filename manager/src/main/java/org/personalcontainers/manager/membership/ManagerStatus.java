@@ -1,7 +1,6 @@
 package org.personalcontainers.manager.membership;
 
 import java.util.Optional;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.encryption.EncryptionKeyring;
 import org.personalcontainers.manager.store.MemberId;
@@ -21,7 +20,6 @@ public record ManagerStatus(
     int port,
     Optional<String> group,
     EncryptionKeyring.KeyIds encryptionKeys) {
-  public static final JsonCodec<ManagerStatus> CODEC = JsonCodec.of(ManagerStatus.class);
 
   /** Long enough to distinguish keys, and short enough to read. */
   static final int FINGERPRINT_LENGTH = 16;

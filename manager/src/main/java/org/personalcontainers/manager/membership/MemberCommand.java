@@ -1,11 +1,12 @@
 package org.personalcontainers.manager.membership;
 
 import java.util.List;
-import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.encryption.EncryptionKeyring;
 import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
  * A command from the leader to the manager of a node. All commands are idempotent.
@@ -13,7 +14,8 @@ import org.personalcontainers.manager.store.MemberId;
  * @param node the recipient; other managers reject the command
  */
 public record MemberCommand(NodeName node, Action action) {
-  public static final JsonCodec<MemberCommand> CODEC = JsonCodec.of(MemberCommand.class);
+  public static final ApiEndpoint<MemberCommand, ManagerStatus> ENDPOINT =
+      AgentEndpoints.memberCommand(MemberCommand.class, ManagerStatus.class);
 
   /** What the manager must do. */
   public sealed interface Action {}

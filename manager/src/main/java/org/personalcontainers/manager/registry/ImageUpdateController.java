@@ -48,7 +48,7 @@ public final class ImageUpdateController {
   private static final int MAX_DOUBLINGS = 4;
 
   private final ApiContext context;
-  private final RegistryGateway gateway;
+
   private final RandomGenerator random;
   private final Map<StackName, Watched> stacks = new HashMap<>();
   private long term = -1;
@@ -71,10 +71,9 @@ public final class ImageUpdateController {
     }
   }
 
-  public ImageUpdateController(
-      ApiContext context, RegistryGateway gateway, RandomGenerator random) {
+  public ImageUpdateController(ApiContext context, RandomGenerator random) {
     this.context = context;
-    this.gateway = gateway;
+
     this.random = random;
   }
 
@@ -101,7 +100,7 @@ public final class ImageUpdateController {
     }
     for (var stack : desired.entrySet()) {
       if (stack.getValue() instanceof DesiredStack.Running run) {
-        runPass(new ImageUpdater(context, gateway, stack.getKey()), run);
+        runPass(new ImageUpdater(context, stack.getKey()), run);
       }
     }
   }

@@ -35,7 +35,7 @@ import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.manager.stack.StackStateLookup;
 
 /** Finds newer images for the services of one stack, and deploys them as a new revision. */
-public record ImageUpdater(ApiContext context, RegistryGateway gateway, StackName name) {
+public record ImageUpdater(ApiContext context, StackName name) {
   private static final String CAUSE = "update image to ";
 
   /**
@@ -135,7 +135,7 @@ public record ImageUpdater(ApiContext context, RegistryGateway gateway, StackNam
   }
 
   private RegistryResponse send(ImageReference image, RegistryRequest request) {
-    RegistryResponse response = gateway.send(context.lastPass().input(), request);
+    RegistryResponse response = context.queryRegistry(context.lastPass().input(), request);
     if (response instanceof RegistryResponse.Failed failed) {
       throw ApiException.unprocessable(
           "cannot check " + image.withoutDigest() + ": " + failed.problem(image.registry()),

@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
  * Runs on the leader. Applies changed logins to existing services, and inspects the images of
@@ -30,7 +31,7 @@ public final class RegistryController {
   private static final Duration FAILURE_TTL = Duration.ofMinutes(5);
 
   private final ApiContext context;
-  private final RegistryGateway gateway;
+
   private final StackRegistryLogins stackLogins;
 
   /** When each inspection expires. */
@@ -48,9 +49,9 @@ public final class RegistryController {
   private record Inspection(
       RegistryRequest.Inspect request, boolean isPullError, List<NodeSpec> managers) {}
 
-  public RegistryController(ApiContext context, RegistryGateway gateway) {
+  public RegistryController(ApiContext context) {
     this.context = context;
-    this.gateway = gateway;
+
     this.stackLogins = new StackRegistryLogins(context);
   }
 
@@ -88,7 +89,7 @@ public final class RegistryController {
     if (isClean) {
       return;
     }
-    if (gateway.send(pass.input(), new RegistryRequest.ApplyCredentials(credentials))
+    if (context.queryRegistry(pass.input(), new RegistryRequest.ApplyCredentials(credentials))
         instanceof RegistryResponse.Failed failed) {
       throw new IllegalStateException(failed.detail());
     }
@@ -124,14 +125,14 @@ public final class RegistryController {
   }
 
   private void inspect(PlanningInput input, Inspection inspection, Instant now) {
-    RegistryResponse result = gateway.send(input, inspection.request());
+    RegistryResponse result = context.queryRegistry(input, inspection.request());
     inspected.put(
         inspection,
         now.plus(result instanceof RegistryResponse.Failed ? FAILURE_TTL : MANIFEST_TTL));
     for (NodeSpec node : inspection.managers()) {
+      var share = new RegistryRequest.ShareInspection(inspection.request().image(), result);
       try {
-        gateway.send(
-            node, new RegistryRequest.ShareInspection(inspection.request().image(), result));
+        context.agents().send(node, AgentEndpoints.QUERY_REGISTRY.call(share));
       } catch (IOException e) {
         inspected.put(inspection, now.plus(FAILURE_TTL));
       }

@@ -19,7 +19,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
 
 /** Lists, stores and removes registry logins. {@link RegistryController} applies them. */
-public record RegistryLogins(ApiContext context, RegistryGateway gateway) {
+public record RegistryLogins(ApiContext context) {
   private static final int MAX_REGISTRIES = 32;
 
   /** Service account keys of cloud registries have a few kilobytes. */
@@ -85,7 +85,7 @@ public record RegistryLogins(ApiContext context, RegistryGateway gateway) {
   }
 
   private void verify(RegistryCredential credential) {
-    if (gateway.send(context.lastPass().input(), new RegistryRequest.Login(credential))
+    if (context.queryRegistry(context.lastPass().input(), new RegistryRequest.Login(credential))
         instanceof RegistryResponse.Failed failed) {
       RegistryHost registry = credential.registry();
       throw switch (failed.cause()) {

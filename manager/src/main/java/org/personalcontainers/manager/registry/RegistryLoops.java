@@ -17,9 +17,9 @@ public final class RegistryLoops implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
-  public RegistryLoops(ApiContext context, RegistryGateway gateway, Consumer<String> log) {
-    Pass logins = new RegistryController(context, gateway)::runPass;
-    Pass updates = new ImageUpdateController(context, gateway, new Random())::runPass;
+  public RegistryLoops(ApiContext context,  Consumer<String> log) {
+    Pass logins = new RegistryController(context)::runPass;
+    Pass updates = new ImageUpdateController(context, new Random())::runPass;
     this.threads =
         List.of(
             Thread.startVirtualThread(

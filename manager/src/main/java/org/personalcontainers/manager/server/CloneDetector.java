@@ -8,12 +8,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.store.DocumentStore;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -29,19 +28,12 @@ import org.personalcontainers.transport.identity.TlsIdentity;
  */
 final class CloneDetector {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
-  private static final JsonCodec<AgentInfo> NODE_INFO_CODEC = JsonCodec.of(AgentInfo.class);
 
   private final ManagerIdentity identity;
   private final ManagerPaths paths;
   private final Consumer<String> log;
   private final Duration timeout;
   private volatile Optional<String> cloneMessage = Optional.empty();
-
-  /**
-   * The part of the agent's /v1/node response that holds the random ID it generates at startup. The
-   * field name must match the agent's.
-   */
-  public record AgentInfo(String instanceId) {}
 
   CloneDetector(ManagerIdentity identity, ManagerPaths paths, Consumer<String> log) {
     this(identity, paths, log, TIMEOUT);
@@ -114,8 +106,8 @@ final class CloneDetector {
 
   private Optional<String> fetchInstanceId(BoundedHttpClient agent) {
     try (agent) {
-      return Optional.of(NODE_INFO_CODEC.read(agent.get("/v1/node", timeout).body()).instanceId());
-    } catch (IOException | DecodeException e) {
+      return Optional.of(agent.send(AgentEndpoints.GET_NODE.call(), timeout).instanceId());
+    } catch (IOException e) {
       return Optional.empty();
     }
   }

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.manager.agents.AgentSource;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -10,7 +12,6 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.agents.AgentConnector;
-import org.personalcontainers.manager.agents.AgentStackClient;
 import org.personalcontainers.manager.agents.ReadOnlyObserver;
 import org.personalcontainers.manager.alerts.AlertController;
 import org.personalcontainers.manager.certificates.AcmeGateway;
@@ -24,7 +25,6 @@ import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.events.EventWriter;
 import org.personalcontainers.manager.health.EmptiedBrickRecorder;
 import org.personalcontainers.manager.health.HealthMonitor;
-import org.personalcontainers.manager.health.NodeHealthSource;
 import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.membership.HttpManagerClient;
 import org.personalcontainers.manager.membership.RaftMembershipController;
@@ -34,7 +34,6 @@ import org.personalcontainers.manager.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.planner.Planner;
 import org.personalcontainers.manager.reconciler.Stopwatch;
-import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.registry.RegistryLoops;
 import org.personalcontainers.manager.stack.HealthGateController;
 import org.personalcontainers.manager.store.DocumentStore;
@@ -118,8 +117,8 @@ final class ClusterRuntime implements AutoCloseable {
         (node, message) ->
             observers.eventLog().record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
     this.cluster = new RaftClusterAccess(store, reconciler::request, observers.recorder(), peers);
-    ApiContext context = new ApiContext(cluster, InstantSource.system(), observers.eventLog());
-    this.registries = new RegistryLoops(context, RegistryGateway.over(connector), observers.log());
+    ApiContext context = new ApiContext(cluster, InstantSource.system(), observers.eventLog(), connector);
+    this.registries = new RegistryLoops(context,  observers.log());
     this.membership =
         RaftMembershipController.start(
             store,
@@ -142,7 +141,7 @@ final class ClusterRuntime implements AutoCloseable {
             observers.log());
     this.healthGate =
         HealthGateController.start(
-            context, new AgentStackClient(connector)::probeInternalIngress, observers.log());
+            context,  observers.log());
     this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());
     this.health = startHealthMonitor(context, identity, connector, observers);
   }
@@ -155,7 +154,7 @@ final class ClusterRuntime implements AutoCloseable {
         new HealthMonitor(
             context,
             identity.node(),
-            node -> new NodeHealthSource.AgentHealthSource(connector.connect(node)),
+            node -> AgentSource.of(connector.connect(node), AgentEndpoints.GET_HEALTH),
             reconciler::wake);
     monitor.addListener(alerts);
     NodeReplacementService replacements = new NodeReplacementService(context, identity.node());

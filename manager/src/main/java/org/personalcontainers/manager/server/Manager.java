@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.manager.agents.AgentSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.manager.agents.AgentConnector;
-import org.personalcontainers.manager.agents.AgentStackClient;
 import org.personalcontainers.manager.api.ApiWiring;
 import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
@@ -34,12 +35,10 @@ import org.personalcontainers.manager.metrics.MetricsCertificateEndpoint;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
-import org.personalcontainers.manager.registry.RegistryGateway;
 import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.manager.usage.UsageMonitor;
-import org.personalcontainers.manager.usage.UsageSource;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -109,8 +108,8 @@ public final class Manager implements AutoCloseable {
     NodeAdmission admission =
         new NodeAdmission(lifecycle, keys, clock, System::nanoTime, ADMISSION_HOLD);
     admission.onEvent(eventLog);
-    AgentStackClient stacks = new AgentStackClient(connector(self, paths));
-    UsageMonitor usage = usageMonitor(lifecycle, connector(self, paths));
+    AgentConnector agents = AgentConnector.overTls(self::tls, paths.ports().agents());
+    UsageMonitor usage = usageMonitor(lifecycle, agents);
     ManagerApi api =
         new ManagerApi(
             ApiWiring.of(
@@ -118,13 +117,7 @@ public final class Manager implements AutoCloseable {
                 lifecycle,
                 admission,
                 keys,
-                stacks::logs,
-                stacks::tasks,
-                stacks::volumes,
-                connector(self, paths)::connect,
-                RegistryGateway.over(connector(self, paths)),
-                stacks::upload,
-                stacks::resourceNames,
+                agents,
                 eventLog,
                 usage,
                 lifecycle::health,
@@ -143,7 +136,7 @@ public final class Manager implements AutoCloseable {
             new SocketRouter(
                 new BootstrapEndpoints(bootstrapper, PlanView::preview, eventLog).router(),
                 new JoinRequestEndpoints(admission),
-                new MemberCommandEndpoint(self.node(), lifecycle::execute),
+                new MemberCommandEndpoint(self.node(), lifecycle::execute).route(),
                 lifecycle::managerHealth,
                 routes,
                 new UnixGroups(paths.groupFile())));
@@ -230,14 +223,10 @@ public final class Manager implements AutoCloseable {
                 new WebUiHandler("/ui", routes))));
   }
 
-  private static AgentConnector connector(ManagerIdentity self, ManagerPaths paths) {
-    return AgentConnector.overTls(self::tls, paths.ports().agents());
-  }
-
   private static UsageMonitor usageMonitor(ClusterLifecycle cluster, AgentConnector connector) {
     return new UsageMonitor(
         () -> cluster.state().map(state -> state.spec().nodes().values()).orElse(List.of()),
-        node -> new UsageSource.AgentSource(connector.connect(node)),
+        node -> AgentSource.of(connector.connect(node), AgentEndpoints.GET_USAGE),
         UsageMonitor.DEFAULT_WINDOW,
         InstantSource.system());
   }

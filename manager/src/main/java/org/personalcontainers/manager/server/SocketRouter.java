@@ -1,5 +1,9 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -25,24 +29,22 @@ final class SocketRouter implements RequestHandler {
   private static final String OPERATOR_GROUP = "pcctl";
 
   private final ApiRouter bootstrap;
-  private final SortedMap<String, RequestHandler> agentRoutes;
+  private final List<AgentRoute> agentRoutes;
   private final RequestHandler api;
   private final UnixGroups groups;
 
   SocketRouter(
       ApiRouter bootstrap,
       JoinRequestEndpoints joinEndpoints,
-      RequestHandler membership,
+      AgentRoute membership,
       Supplier<ManagerHealth> health,
       RequestHandler api,
       UnixGroups groups) {
     this.bootstrap = bootstrap;
-    this.agentRoutes = joinEndpoints.agentHandlers();
-    agentRoutes.put("POST /v1/membership", membership);
-    agentRoutes.put(
-        "GET " + ManagerHealth.PATH,
-        _ -> ServerResponse.json(JsonCodec.of(ManagerHealth.class).write(health.get())));
-    this.api = api;
+    this.agentRoutes = new ArrayList<>(joinEndpoints.routes());
+    agentRoutes.add(membership);
+    agentRoutes.add(AgentRoute.of(AgentEndpoints.GET_MANAGER_HEALTH, _ -> health.get()));
+this.api = api;
     this.groups = groups;
   }
 
@@ -51,11 +53,9 @@ final class SocketRouter implements RequestHandler {
     if (!(request.peer() instanceof RemotePeer.LocalUser user)) {
       return ServerResponse.error(ErrorCode.FORBIDDEN, "this socket accepts only local users");
     }
-    String route = request.method() + " " + request.path();
+    
     if (user.user().equals(ROOT)) {
-      return Optional.ofNullable(agentRoutes.get(route))
-          .orElseGet(() -> operatorHandler(user, request))
-          .handle(request);
+      return AgentRoute.dispatch(agentRoutes, operatorHandler(user, request)).handle(request);
     }
     return groups.isMember(user, OPERATOR_GROUP)
         ? operatorHandler(user, request).handle(request)

@@ -112,6 +112,6 @@ record BrickChangeCheck(ApiContext context) {
   private Optional<DirectorySpace> measure(PlanningInput input, NodeName node, HostPath path) {
     return Optional.ofNullable(input.spec().nodes().get(node))
         .filter(_ -> input.status(node).isPresent())
-        .flatMap(spec -> context.space().measure(spec, path));
+        .flatMap(spec -> context.measure(spec, path));
   }
 }

@@ -13,13 +13,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Function;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.ReplicationPlan;
 import org.personalcontainers.core.api.ReplicationPlan.Directory;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
@@ -31,7 +28,6 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.DirectoryContents;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.gluster.plan.BrickLayout;
 import org.personalcontainers.manager.cluster.ApiContext;
@@ -39,13 +35,11 @@ import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.history.ReplicationYamlEditor;
 import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.personalcontainers.transport.http.ClientResponse;
-import org.personalcontainers.transport.http.RequestTarget;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.http.AgentErrorException;
 
 /** Checks a request to replicate a local volume, and starts the operation. */
-public record VolumeReplicationService(
-    ApiContext context, Function<NodeSpec, BoundedHttpClient> agents) {
+public record VolumeReplicationService(ApiContext context) {
   private static final int REPLICAS = 3;
   private static final Duration AGENT_TIMEOUT = Duration.ofSeconds(15);
 
@@ -152,18 +146,14 @@ public record VolumeReplicationService(
     if (location == null) {
       throw cannotInspect(node, "the node is still being set up");
     }
-    String target =
-        RequestTarget.of(DirectoryContents.PATH).with("path", location.path().value()).toString();
-    try (BoundedHttpClient agent = agents.apply(node)) {
-      ClientResponse response = agent.call("GET", target, new byte[0], AGENT_TIMEOUT);
-      if (response.status() != 200) {
-        throw cannotInspect(node, response.errorMessage());
-      }
+    var call =
+        AgentEndpoints.GET_DIRECTORY_CONTENTS.with(AgentEndpoints.DIRECTORY, location.path());
+    try {
       return new Directory(
-          node.name(),
-          location.path(),
-          JsonCodec.of(DirectoryContents.class).read(response.body()));
-    } catch (IOException | DecodeException e) {
+          node.name(), location.path(), context.agents().send(node, call, AGENT_TIMEOUT));
+    } catch (AgentErrorException e) {
+      throw cannotInspect(node, e.error().message());
+    } catch (IOException e) {
       throw cannotInspect(node, "its agent did not respond");
     }
   }
@@ -212,7 +202,7 @@ public record VolumeReplicationService(
       Optional<String> shortage =
           Optional.ofNullable(spec.nodes().get(node))
               .filter(_ -> !node.equals(source.node()))
-              .flatMap(target -> context.space().measure(target, volume.brickRoot().resolve("new")))
+              .flatMap(target -> context.measure(target, volume.brickRoot().resolve("new")))
               .flatMap(data::shortage);
       if (shortage.isPresent()) {
         throw ApiException.conflict(

@@ -18,17 +18,13 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.planner.Planner;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
  * Passes the content of local bind mount sources to an agent, which writes it to the cluster
  * volume. The manager keeps no state about an upload.
  */
-public record BindSourceUploads(ApiContext context, Sink sink) {
-  /** Sends a request to the agent on a node. Thread-safe. */
-  @FunctionalInterface
-  public interface Sink {
-    UploadResult send(NodeSpec node, AgentUploadRequest request) throws IOException;
-  }
+public record BindSourceUploads(ApiContext context) {
 
   /** Marks the planned uploads whose path already exists. */
   public DeployStackResult checkExisting(DeployStackResult plan) {
@@ -67,7 +63,9 @@ public record BindSourceUploads(ApiContext context, Sink sink) {
                 () -> ApiException.unavailable("no swarm manager is reachable", "try again"));
     try {
       HostPath volume = LocalBindPlan.volume(context.state().spec()).mount();
-      return sink.send(node, new AgentUploadRequest(volume, path, piece));
+      return context
+          .agents()
+          .send(node, AgentEndpoints.UPLOAD.call(new AgentUploadRequest(volume, path, piece)));
     } catch (IOException e) {
       throw ApiException.unavailable(
           "cannot upload to " + path + ": " + e.getMessage(),

@@ -18,17 +18,13 @@ import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
  * Checks that the external networks, configs and secrets of a stack exist. Docker would report a
  * missing one only after it has created a part of the stack.
  */
-public record ExternalResourceCheck(ApiContext context, Source source) {
-  /** Lists resources through the agent on a swarm manager node. Thread-safe. */
-  @FunctionalInterface
-  public interface Source {
-    List<String> names(NodeSpec swarmManager, Kind kind) throws IOException;
-  }
+public record ExternalResourceCheck(ApiContext context) {
 
   /**
    * Returns a warning for each resource that cannot be checked now.
@@ -47,7 +43,8 @@ public record ExternalResourceCheck(ApiContext context, Source source) {
               .toList();
       try {
         if (!unmanaged.isEmpty()) {
-          existing.addAll(source.names(swarmManager(), kind));
+          var call = AgentEndpoints.LIST_RESOURCES.with(AgentEndpoints.KIND, kind);
+          existing.addAll(context.agents().send(swarmManager(), call).names());
         }
         unmanaged.stream()
             .filter(found -> !existing.contains(found.resource().name()))

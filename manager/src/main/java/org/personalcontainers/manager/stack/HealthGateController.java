@@ -1,5 +1,8 @@
 package org.personalcontainers.manager.stack;
 
+import org.personalcontainers.manager.agents.AgentConnector;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.core.json.ProbeResponse;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,11 +103,15 @@ public final class HealthGateController implements AutoCloseable {
 
   /** Starts a controller on its own thread. */
   public static HealthGateController start(
-      ApiContext context, Prober internal, Consumer<String> log) {
+      ApiContext context, Consumer<String> log) {
     Prober https =
         (node, host, path) ->
             new HttpProbe(new InetSocketAddress(node.address().value(), HTTPS_PORT), host, path)
                 .probe();
+    Prober internal = (node, host, path) -> {
+      var call = AgentEndpoints.PROBE_INTERNAL_INGRESS.with(AgentEndpoints.HTTP_HOST, host).with(AgentEndpoints.HTTP_PATH, path);
+      return context.agents().trySend(node, call, AgentConnector.TIMEOUT).flatMap(ProbeResponse::status).map(OptionalInt::of).orElseGet(OptionalInt::empty);
+    };
     HealthGateController controller =
         new HealthGateController(
             context, Timing.DEFAULT, https, internal, Thread::startVirtualThread);

@@ -15,7 +15,7 @@ import org.personalcontainers.manager.cluster.ApiContext;
 /** Lists the named volumes that the nodes report, and those recorded for unreachable nodes. */
 public record NamedVolumeView(ApiContext context) {
   public List<NamedVolume> all(PlanningInput input) {
-    SortedMap<NodeName, DockerVolumes> reported = context.volumes().readAll(input, true);
+    SortedMap<NodeName, DockerVolumes> reported = context.dockerVolumes(input, true);
     List<VolumePins.Pin> pins = new VolumePins(context.cluster().documents()).all();
     List<NamedVolume> volumes = new ArrayList<>();
     reported.forEach(

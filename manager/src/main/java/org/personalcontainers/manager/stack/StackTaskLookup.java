@@ -1,23 +1,19 @@
 package org.personalcontainers.manager.stack;
 
-import java.io.IOException;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NodeTasks;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.UnhealthyContainers;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
-/** Lists the tasks of a stack on demand. They are not part of the observations. */
-public record StackTaskLookup(ApiContext context, Source source) {
-  /** Reads tasks through the agent on a swarm manager node. Thread-safe. */
-  @FunctionalInterface
-  public interface Source {
-    StackTasks read(NodeSpec swarmManager, StackName stack) throws IOException;
-  }
+/** Lists the tasks of a stack or node on demand. They are not part of the observations. */
+public record StackTaskLookup(ApiContext context) {
 
   /**
    * Returns no tasks for a stopped stack.
@@ -30,25 +26,27 @@ public record StackTaskLookup(ApiContext context, Source source) {
       throw ApiException.notFound(
           "stack \"" + name + "\" not found", "to list stacks, run: pcctl stack ls");
     }
-    try {
-      return new StackTasks(
-          source.read(swarmManager(view.input()), name).tasks().stream()
-              .map(healthErrors(view.input()))
-              .toList());
-    } catch (IOException e) {
-      throw ApiException.unavailable("cannot list the tasks: " + e.getMessage(), "try again");
-    }
+    var call = AgentEndpoints.LIST_STACK_TASKS.with(ApiParameters.STACK, name);
+    StackTasks found = context.askSwarmManager(view.input(), call, "list the tasks");
+    return new StackTasks(found.tasks().stream().map(healthErrors(view.input())).toList());
   }
 
-  static NodeSpec swarmManager(PlanningInput input) {
-    return input
-        .swarm()
-        .flatMap(swarm -> Optional.ofNullable(input.spec().nodes().get(swarm.via())))
-        .orElseThrow(() -> ApiException.unavailable("no swarm manager is reachable", "try again"));
+  /** Throws {@link ApiException} if the node does not exist or no swarm manager responds. */
+  public NodeTasks list(NodeName node) {
+    PlanningInput input = context.snapshot().input();
+    if (!input.spec().nodes().containsKey(node)) {
+      throw ApiException.notFound("no such node: \"" + node + "\"", ApiParameters.NODE.remedy());
+    }
+    UnaryOperator<StackTasks.Task> withHealth = healthErrors(input);
+    var call = AgentEndpoints.LIST_NODE_TASKS.with(ApiParameters.NODE, node);
+    return new NodeTasks(
+        context.askSwarmManager(input, call, "list the tasks").tasks().stream()
+            .map(item -> new NodeTasks.Item(item.stack(), withHealth.apply(item.task())))
+            .toList());
   }
 
   /** Returns a function that adds the result of a failed health check to a task. */
-  static UnaryOperator<StackTasks.Task> healthErrors(PlanningInput input) {
+  private static UnaryOperator<StackTasks.Task> healthErrors(PlanningInput input) {
     UnhealthyContainers unhealthy = new UnhealthyContainers(input.statuses().values());
     return task -> task.containerId().flatMap(unhealthy::error).map(task::withError).orElse(task);
   }

@@ -50,8 +50,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   public DeployStackResult deploy(
       DeployStackRequest request,
       Optional<StackEdit> edit,
-      RequestContext apiRequest,
-      ExternalResourceCheck.Source resources)
+      RequestContext apiRequest)
       throws InterruptedException {
     context.lastPass();
     StackAuthorizer.of(context, apiRequest).checkChange(name);
@@ -61,7 +60,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = new ArrayList<>(parsed.warnings());
     warnings.addAll(
-        new ExternalResourceCheck(context, resources).validate(request.file(), parsed.externals()));
+        new ExternalResourceCheck(context).validate(request.file(), parsed.externals()));
     warnings.addAll(missingEmailWarnings(parsed.hostNames()));
     warnings.addAll(missingIngressWarnings(parsed.hostNames()));
     warnings.addAll(

@@ -47,7 +47,7 @@ public record VolumePlacement(
     return new VolumePlacement(
         input,
         new VolumePins(context.cluster().documents()).all(),
-        () -> context.volumes().readAll(input, false));
+        () -> context.dockerVolumes(input, false));
   }
 
   /** Returns a placement that queries no agent, for use on the reconciler thread. */

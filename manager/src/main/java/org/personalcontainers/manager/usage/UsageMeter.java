@@ -9,13 +9,14 @@ import java.util.Optional;
 import org.personalcontainers.core.api.ClusterUsage;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.UsageCounters;
+import org.personalcontainers.manager.agents.AgentSource;
 
 /** Measures the usage of one node since the previous measurement. Thread-safe. */
 final class UsageMeter {
   private static final int MAX_ERROR_LENGTH = 300;
 
   private final NodeName node;
-  private final UsageSource source;
+  private final AgentSource<UsageCounters> source;
   private final Duration minWindow;
   private final Duration maxWindow;
   private Optional<UsageCounters> previous = Optional.empty();
@@ -35,7 +36,8 @@ final class UsageMeter {
    * @param minWindow the shortest time to measure over; the result is reused for as long
    * @param maxWindow after a longer pause, the meter starts again and blocks for minWindow
    */
-  UsageMeter(NodeName node, UsageSource source, Duration minWindow, Duration maxWindow) {
+  UsageMeter(
+      NodeName node, AgentSource<UsageCounters> source, Duration minWindow, Duration maxWindow) {
     this.node = node;
     this.source = source;
     this.minWindow = minWindow;

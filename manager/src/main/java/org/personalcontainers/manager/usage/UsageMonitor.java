@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.usage;
 
+import org.personalcontainers.manager.agents.AgentSource;
+import org.personalcontainers.core.status.UsageCounters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,7 +46,7 @@ public final class UsageMonitor {
   static final int MAX_SERVICES = 500;
 
   private final Supplier<Collection<NodeSpec>> nodes;
-  private final Function<NodeSpec, UsageSource> connector;
+  private final Function<NodeSpec, AgentSource<UsageCounters>> connector;
   private final Duration window;
   private final InstantSource clock;
   private final Map<NodeName, MonitoredNode> monitored = new TreeMap<>();
@@ -56,7 +58,7 @@ public final class UsageMonitor {
   private final SequencedMap<SwarmServiceName, UsageSeries> serviceHistory = new LinkedHashMap<>();
 
   private record MonitoredNode(
-      NodeSpec spec, UsageSource source, UsageMeter current, UsageMeter history) {}
+      NodeSpec spec, AgentSource<UsageCounters> source, UsageMeter current, UsageMeter history) {}
 
   /**
    * Creates a monitor.
@@ -65,7 +67,7 @@ public final class UsageMonitor {
    */
   public UsageMonitor(
       Supplier<Collection<NodeSpec>> nodes,
-      Function<NodeSpec, UsageSource> connector,
+      Function<NodeSpec, AgentSource<UsageCounters>> connector,
       Duration window,
       InstantSource clock) {
     this.nodes = nodes;
@@ -242,7 +244,7 @@ public final class UsageMonitor {
   }
 
   private MonitoredNode connect(NodeSpec node) {
-    UsageSource source = connector.apply(node);
+    AgentSource<UsageCounters> source = connector.apply(node);
     return new MonitoredNode(
         node,
         source,

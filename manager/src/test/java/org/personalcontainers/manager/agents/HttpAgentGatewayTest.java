@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.StepPayload;
@@ -251,7 +252,8 @@ final class HttpAgentGatewayTest {
         PI2,
         request ->
             ServerResponse.json(
-                AgentProtocol.write(new SwarmJoinTokenMessage(request.query().toString()))));
+                JsonCodec.of(SwarmJoinTokenMessage.class)
+                    .write(new SwarmJoinTokenMessage(request.query().toString()))));
     startAgent(PI1, this::recordPayload);
     dispatch(join(), 2_000);
     assertEquals(StepPayload.of(new SwarmJoinTokenMessage("{role=worker, swarm=s1}")), next());

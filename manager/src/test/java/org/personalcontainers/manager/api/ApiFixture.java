@@ -11,34 +11,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import org.personalcontainers.core.api.AgentUploadRequest;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.health.NodeHealth;
+import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.manager.agents.FakeAgents;
 import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.DockerVolumeSource;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.reconciler.ReconcileTracer;
-import org.personalcontainers.manager.registry.RegistryGateway;
-import org.personalcontainers.manager.stack.BindSourceUploads;
-import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.HealthGateController;
-import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.usage.FakeUsageSource;
 import org.personalcontainers.manager.usage.UsageMonitor;
-import org.personalcontainers.transport.http.BoundedHttpClient;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.http.RequestTarget;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.KeyFingerprint;
@@ -60,23 +64,24 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private final Map<NodeName, FakeUsageSource> usageSources = new ConcurrentHashMap<>();
   private volatile Instant now = Instant.now();
   private final EventLog eventLog = new EventLog(PI1, () -> now);
-  private volatile BindSourceUploads.Sink uploads =
-      (_, request) -> new UploadResult(request.path(), UploadResult.UploadState.PENDING);
-  private volatile StackTaskLookup.Source tasks = (_, _) -> new StackTasks(List.of());
-  private volatile DockerVolumeSource volumes = (_, _) -> new DockerVolumes(List.of());
-  private volatile ExternalResourceCheck.Source resources = (_, _) -> List.of();
+  private final FakeAgents agents = new FakeAgents();
   private volatile HealthGateController.Prober ingress = (_, _, _) -> OptionalInt.of(200);
   private volatile HealthGateController.Prober internalIngress = ingress;
-  private volatile StackLogSource logs =
-      (node, target) -> {
-        throw new IOException("no log source configured");
-      };
 
-  private volatile Path agentSocket = Path.of("/nonexistent/agent.sock");
-  private volatile RegistryGateway registries = (_, _) -> new RegistryResponse.Done();
+  /** The response of an agent to the body or the main parameter of a request. */
+  @FunctionalInterface
+  public interface AgentStub<T, R> {
+    R respond(NodeSpec node, T request) throws IOException;
+  }
 
   public ApiFixture(FakeClusterAccess cluster) {
     this.cluster = cluster;
+    setUploadSink(
+        (_, request) -> new UploadResult(request.path(), UploadResult.UploadState.PENDING));
+    setTaskSource((_, _) -> new StackTasks(List.of()));
+    setVolumeSource((_, _) -> new DockerVolumes(List.of()));
+    setResourceSource((_, _) -> List.of());
+    setRegistryGateway((_, _) -> new RegistryResponse.Done());
     this.usage =
         new UsageMonitor(
             () -> cluster.state().map(state -> state.spec().nodes().values()).orElse(List.of()),
@@ -100,7 +105,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   /** Returns a new controller. By default, the cluster runs one that decides without delay. */
   public HealthGateController healthGate(HealthGateController.Timing timing) {
     return new HealthGateController(
-        new ApiContext(cluster, () -> now, eventLog),
+        new ApiContext(cluster, () -> now, eventLog, agents),
         timing,
         (node, host, path) -> ingress.status(node, host, path),
         (node, host, path) -> internalIngress.status(node, host, path),
@@ -147,20 +152,31 @@ public final class ApiFixture implements Admissions, JoinKeyService {
         ca.certificate());
   }
 
-  public void setLogSource(StackLogSource source) {
-    logs = source;
+  public FakeAgents agents() {
+    return agents;
   }
 
-  public void setUploadSink(BindSourceUploads.Sink sink) {
-    uploads = sink;
+  public void setLogSource(AgentStub<RequestTarget, StackLogs> source) {
+    agents.on(
+        AgentEndpoints.GET_LOGS, (node, call) -> source.respond(node, RequestTarget.of(call)));
   }
 
-  public void setResourceSource(ExternalResourceCheck.Source source) {
-    resources = source;
+  public void setUploadSink(AgentStub<AgentUploadRequest, UploadResult> sink) {
+    agents.on(AgentEndpoints.UPLOAD, (node, call) -> sink.respond(node, call.body().orElseThrow()));
   }
 
-  public void setTaskSource(StackTaskLookup.Source source) {
-    tasks = source;
+  public void setResourceSource(AgentStub<ExternalResource.Kind, List<String>> source) {
+    agents.on(
+        AgentEndpoints.LIST_RESOURCES,
+        (node, call) ->
+            new ExternalResource.Names(
+                source.respond(node, FakeAgents.parameter(call, AgentEndpoints.KIND))));
+  }
+
+  public void setTaskSource(AgentStub<StackName, StackTasks> source) {
+    agents.on(
+        AgentEndpoints.LIST_STACK_TASKS,
+        (node, call) -> source.respond(node, FakeAgents.parameter(call, ApiParameters.STACK)));
   }
 
   private NodeHealth nodeHealth(NodeName node) throws IOException {
@@ -187,21 +203,25 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     return usageSources.computeIfAbsent(node, _ -> new FakeUsageSource());
   }
 
-  public void setVolumeSource(DockerVolumeSource source) {
-    volumes = source;
+  public void setVolumeSource(AgentStub<Boolean, DockerVolumes> source) {
+    agents.on(
+        AgentEndpoints.LIST_DOCKER_VOLUMES,
+        (node, call) -> source.respond(node, FakeAgents.parameter(call, AgentEndpoints.SIZES)));
   }
 
   /** Sends the exec sessions of all nodes to the agent on this socket. */
   public void setAgentSocket(Path socket) {
-    agentSocket = socket;
+    agents.setSocket(socket);
   }
 
-  public void setRegistryGateway(RegistryGateway gateway) {
-    registries = gateway;
+  public void setRegistryGateway(AgentStub<RegistryRequest, RegistryResponse> registry) {
+    agents.on(
+        AgentEndpoints.QUERY_REGISTRY,
+        (node, call) -> registry.respond(node, call.body().orElseThrow()));
   }
 
   public ApiContext context() {
-    return new ApiContext(cluster, () -> now, eventLog);
+    return new ApiContext(cluster, () -> now, eventLog, agents);
   }
 
   public void advanceClock(Duration duration) {
@@ -222,13 +242,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             this,
             this,
             () -> Optional.of(ca),
-            (node, target) -> logs.read(node, target),
-            (node, stack) -> tasks.read(node, stack),
-            (node, withSizes) -> volumes.read(node, withSizes),
-            _ -> BoundedHttpClient.unix(agentSocket),
-            (node, request) -> registries.send(node, request),
-            (node, request) -> uploads.send(node, request),
-            (node, kind) -> resources.names(node, kind),
+            agents,
             eventLog,
             usage,
             () -> Optional.of(health),

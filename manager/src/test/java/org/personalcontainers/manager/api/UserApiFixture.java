@@ -78,7 +78,7 @@ public final class UserApiFixture {
     return api;
   }
 
-  ServerResponse send(Client client, ApiCall<?, ?> call) throws InterruptedException {
+  public ServerResponse send(Client client, ApiCall<?, ?> call) throws InterruptedException {
     return api.handle(client.request(call));
   }
 

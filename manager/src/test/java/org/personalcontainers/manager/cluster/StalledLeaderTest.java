@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.agents.FakeAgents;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.reconciler.ClusterStateDocument;
@@ -81,7 +82,10 @@ class StalledLeaderTest {
     ClusterAccess cluster = new RaftClusterAccess(store, (change, callback) -> {}, recorder, peers);
     ApiContext context =
         new ApiContext(
-            cluster, InstantSource.system(), new EventLog(ApiFixture.PI1, InstantSource.system()));
+            cluster,
+            InstantSource.system(),
+            new EventLog(ApiFixture.PI1, InstantSource.system()),
+            new FakeAgents());
     return new StatusView(cluster, ApiFixture.PI1)
         .of(context.snapshot(), context.leader(ApiFixture.PI1));
   }

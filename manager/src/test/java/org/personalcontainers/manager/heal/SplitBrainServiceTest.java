@@ -22,6 +22,7 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SplitBrainChoice;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.BrickFileReport.Attributes;
@@ -35,6 +36,7 @@ import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 class SplitBrainServiceTest {
   private static final VolumeName DOCKER = new VolumeName("docker");
@@ -45,20 +47,25 @@ class SplitBrainServiceTest {
   private long freeBytes = 1000;
 
   private SplitBrainService service() {
-    return new SplitBrainService(
-        api.context(),
-        (node, query) ->
-            new BrickFileReport(
-                node.name().value(),
-                freeBytes,
-                bricks.getOrDefault(node.name().value(), List.of()).stream()
-                    .filter(
-                        copy ->
-                            query.files().isEmpty()
-                                ? !copy.outdated().isEmpty()
-                                : query.files().contains(copy.parent().orElse(copy.gfid())))
-                    .toList(),
-                true));
+    api.agents()
+        .on(
+            AgentEndpoints.READ_BRICK_FILES,
+            (node, call) -> report(node, call.body().orElseThrow()));
+    return new SplitBrainService(api.context());
+  }
+
+  private BrickFileReport report(NodeSpec node, BrickFileReport.Query query) {
+    return new BrickFileReport(
+        node.name().value(),
+        freeBytes,
+        bricks.getOrDefault(node.name().value(), List.of()).stream()
+            .filter(
+                copy ->
+                    query.files().isEmpty()
+                        ? !copy.outdated().isEmpty()
+                        : query.files().contains(copy.parent().orElse(copy.gfid())))
+            .toList(),
+        true);
   }
 
   private static Gfid gfid(int number) {

@@ -18,6 +18,7 @@ import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.manager.agents.FakeAgents;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.CachedObservations;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
@@ -37,7 +38,7 @@ class HealthMonitorTest {
   private volatile Instant now = HealthInputs.NOW;
   private volatile boolean agentResponds = true;
   private final EventLog events = new EventLog(PI1, () -> now);
-  private final ApiContext context = new ApiContext(cluster, () -> now, events);
+  private final ApiContext context = new ApiContext(cluster, () -> now, events, new FakeAgents());
   private final List<HealthReport> reports = new ArrayList<>();
   private HealthMonitor monitor = newMonitor();
 

@@ -80,7 +80,7 @@ class HttpManagerClientTest {
     return request.path().endsWith("/membership")
         ? error
             .map(HttpManagerClientTest::errorResponse)
-            .orElse(ServerResponse.json(ManagerStatus.CODEC.write(status)))
+            .orElse(ServerResponse.json(JsonCodec.of(ManagerStatus.class).write(status)))
         : ServerResponse.json(new byte[] {'{', '}'});
   }
 

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.NodeReplacementResult;
 import org.personalcontainers.core.api.UserRole;
@@ -20,11 +19,11 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.manager.api.ApiFixture;
-import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** Tests replacing the brick node pi3 with pi4. */
 class NodeReplacementServiceTest {
@@ -36,15 +35,12 @@ class NodeReplacementServiceTest {
   private final ApiFixture fixture = ApiFixture.of("fourth-node");
 
   private NodeReplacementService service(long freeBytes) {
-    ApiContext context = fixture.context();
-    return new NodeReplacementService(
-        new ApiContext(
-            context.cluster(),
-            context.clock(),
-            context.eventLog(),
-            context.volumes(),
-            (_, _) -> Optional.of(new DirectorySpace(100L << 20, freeBytes))),
-        ApiFixture.PI1);
+    fixture
+        .agents()
+        .on(
+            AgentEndpoints.GET_DIRECTORY_SPACE,
+            (_, _) -> new DirectorySpace(100L << 20, freeBytes));
+    return new NodeReplacementService(fixture.context(), ApiFixture.PI1);
   }
 
   private Ledger ledger() {

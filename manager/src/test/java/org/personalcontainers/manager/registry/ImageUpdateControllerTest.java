@@ -36,7 +36,8 @@ class ImageUpdateControllerTest {
   private int checks;
 
   private ImageUpdateController newLeader() {
-    return new ImageUpdateController(fixture.context(), this::respond, new Random(1));
+    fixture.setRegistryGateway(this::respond);
+    return new ImageUpdateController(fixture.context(), new Random(1));
   }
 
   private RegistryResponse respond(NodeSpec node, RegistryRequest request) {
@@ -123,7 +124,8 @@ class ImageUpdateControllerTest {
     controller = newLeader();
     check();
     assertEquals(1, count(EventType.IMAGE_UPDATED));
-    ImageUpdater updater = new ImageUpdater(fixture.context(), this::respond, BLOG);
+    fixture.setRegistryGateway(this::respond);
+    ImageUpdater updater = new ImageUpdater(fixture.context(), BLOG);
     RequestContext request = RequestContext.of(new Caller("ci", UserRole.DEPLOYER, "local"));
     assertEquals(409, assertThrows(ApiException.class, () -> updater.updateNow(request)).status());
 

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -32,6 +33,7 @@ import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.InMemoryRaftGroup;
 import org.personalcontainers.manager.store.MemberAddress;
+import org.personalcontainers.transport.agent.AgentInfo;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ServerLimits;
@@ -99,7 +101,8 @@ final class CloneDetectorTest {
 
   private static ServerResponse agentInfo(String instanceId) {
     return ServerResponse.json(
-        JsonCodec.of(CloneDetector.AgentInfo.class).write(new CloneDetector.AgentInfo(instanceId)));
+        JsonCodec.of(AgentInfo.class)
+            .write(new AgentInfo(PI1.name(), "1", instanceId, Optional.empty(), Optional.empty())));
   }
 
   private BoundedHttpServer startLocalAgent(String instanceId) throws IOException {

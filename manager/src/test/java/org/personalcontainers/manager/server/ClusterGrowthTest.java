@@ -142,7 +142,7 @@ final class ClusterGrowthTest {
                   paths.quorumAlertsFile());
             });
     lifecycle.resume();
-    RequestHandler membership = new MemberCommandEndpoint(node, lifecycle::execute);
+    RequestHandler membership = new MemberCommandEndpoint(node, lifecycle::execute).route();
     resources.addFirst(
         BoundedHttpServer.unix(
             socket(node),

@@ -28,6 +28,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.manager.agents.FakeAgents;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
@@ -98,7 +99,8 @@ class StoreRebuilderTest {
         0, new ProcessBuilder("sh", "-c", damage).directory(raft.toFile()).start().waitFor());
 
     try (ClusterLifecycle lifecycle = fixture.start()) {
-      ApiContext context = new ApiContext(lifecycle, InstantSource.system(), fixture.eventLog());
+      ApiContext context =
+          new ApiContext(lifecycle, InstantSource.system(), fixture.eventLog(), new FakeAgents());
       eventually(
           "the election",
           () -> !lifecycle.isMember() || lifecycle.raftRole() instanceof RaftRole.Leader);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.agents.FakeAgents;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
@@ -24,7 +25,10 @@ class StackStateLookupTest {
       FakeClusterAccess.of(Path.of("src/test/resources/plans/stack-to-remove"));
   private final ApiContext context =
       new ApiContext(
-          cluster, InstantSource.system(), new EventLog(ApiFixture.PI1, InstantSource.system()));
+          cluster,
+          InstantSource.system(),
+          new EventLog(ApiFixture.PI1, InstantSource.system()),
+          new FakeAgents());
   private final SortedMap<StackName, DesiredStack> before = context.state().stacks();
 
   private Set<StackName> after() {

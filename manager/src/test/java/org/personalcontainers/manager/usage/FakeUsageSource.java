@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.status.UsageCounters;
+import org.personalcontainers.manager.agents.AgentSource;
 
 /** A node with four CPUs on which one second passes between two readings. */
-public final class FakeUsageSource implements UsageSource {
+public final class FakeUsageSource implements AgentSource<UsageCounters> {
   private static final long GIB = 1L << 30;
 
   private final Map<String, Integer> millicores = new TreeMap<>();

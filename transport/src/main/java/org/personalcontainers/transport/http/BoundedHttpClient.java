@@ -14,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
@@ -73,6 +74,26 @@ public final class BoundedHttpClient implements AutoCloseable {
   public static BoundedHttpClient tls(
       InetSocketAddress address, Supplier<ClusterTls> tls, ExpectedPeer expected, int maxBytes) {
     return new BoundedHttpClient(HttpConnector.tls(address, tls, expected), maxBytes);
+  }
+
+  /**
+   * Calls an endpoint of the agent's API. Fails like {@link #call(String, String, byte[],
+   * Duration)}.
+   *
+   * @throws AgentErrorException if the response is an error
+   */
+  public <Q, R> R send(ApiCall<Q, R> call, Duration timeout) throws IOException {
+    return call(call, timeout).decode(call.endpoint());
+  }
+
+  /** Returns the response without checking or decoding it. */
+  public ClientResponse call(ApiCall<?, ?> call, Duration timeout) throws IOException {
+    return call(call, call.encodeBody(), timeout);
+  }
+
+  /** Sends a body that the caller has encoded. */
+  public ClientResponse call(ApiCall<?, ?> call, byte[] body, Duration timeout) throws IOException {
+    return call(call.endpoint().method(), RequestTarget.of(call).toString(), body, timeout);
   }
 
   /**
@@ -137,6 +158,12 @@ public final class BoundedHttpClient implements AutoCloseable {
     long deadline = System.nanoTime() + timeout.toNanos();
     ClientConnection connection = connector.open(deadline, timeout);
     return exchange(connection, deadline, timeout, () -> connection.send(request, body));
+  }
+
+  /** Calls an endpoint that streams its response. */
+  public StreamedResponse stream(ApiCall<?, ?> call, Duration timeout) throws IOException {
+    String target = RequestTarget.of(call).toString();
+    return stream(call.endpoint().method(), target, Map.of(), call.encodeBody(), timeout);
   }
 
   /** Validates the request to prevent request smuggling. */

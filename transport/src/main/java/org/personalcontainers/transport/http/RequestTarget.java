@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.api.ApiCall;
 
 /**
  * The decoded path and query of a request.
@@ -24,6 +25,10 @@ public record RequestTarget(String path, SortedMap<String, String> query) {
 
   public static RequestTarget of(String path) {
     return new RequestTarget(path, new TreeMap<>());
+  }
+
+  public static RequestTarget of(ApiCall<?, ?> call) {
+    return new RequestTarget(call.path(), call.query());
   }
 
   public RequestTarget with(String name, String value) {

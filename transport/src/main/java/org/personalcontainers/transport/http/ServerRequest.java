@@ -5,6 +5,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiParameter;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
@@ -42,6 +46,22 @@ public record ServerRequest(
   public ServerRequest(
       String method, String path, SortedMap<String, String> query, byte[] body, RemotePeer peer) {
     this(method, path, query, body, peer, Optional.empty());
+  }
+
+  /** Returns a query parameter. Throws IllegalArgumentException if it is invalid. */
+  public <T> Optional<T> query(ApiParameter<T> parameter) {
+    return Optional.ofNullable(query.get(parameter.name())).map(parameter::parse);
+  }
+
+  /** Returns a query parameter. Throws IllegalArgumentException if it is invalid or missing. */
+  public <T> T require(ApiParameter<T> parameter) {
+    return query(parameter)
+        .orElseThrow(() -> new IllegalArgumentException("missing parameter " + parameter.name()));
+  }
+
+  /** Decodes the body. Throws {@link DecodeException} if it is invalid. */
+  public <Q> Q body(ApiEndpoint<Q, ?> endpoint) {
+    return JsonCodec.of(endpoint.requestType()).read(body);
   }
 
   /** Returns the value of a header. The name is case-insensitive. */

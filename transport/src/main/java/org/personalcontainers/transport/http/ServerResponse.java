@@ -77,7 +77,11 @@ public record ServerResponse(
 
   /** Returns an {@link ApiError} with the status of its code. */
   public static ServerResponse error(ErrorCode code, String message) {
-    return json(code.status(), JsonCodec.of(ApiError.class).write(ApiError.of(code, message, "")));
+    return error(ApiError.of(code, message, ""));
+  }
+
+  public static ServerResponse error(ApiError error) {
+    return json(error.code().status(), JsonCodec.of(ApiError.class).write(error));
   }
 
   /** Returns a 429 response. */

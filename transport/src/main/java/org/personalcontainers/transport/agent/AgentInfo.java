@@ -1,11 +1,11 @@
-package org.personalcontainers.agent.server;
+package org.personalcontainers.transport.agent;
 
 import java.util.Optional;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 
 /**
- * The response to GET /v1/node, which identifies this agent.
+ * Identifies an agent.
  *
  * @param instanceId a random ID generated at startup, used to detect a node that was cloned from
  *     this node's disk

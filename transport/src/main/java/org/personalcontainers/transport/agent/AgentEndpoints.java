@@ -1,0 +1,260 @@
+package org.personalcontainers.transport.agent;
+
+import static org.personalcontainers.core.api.ApiEndpoint.declare;
+import static org.personalcontainers.core.api.ApiParameters.EXEC_SESSION;
+import static org.personalcontainers.core.api.ApiParameters.HASH;
+import static org.personalcontainers.core.api.ApiParameters.LOG_AFTER;
+import static org.personalcontainers.core.api.ApiParameters.LOG_FAILED;
+import static org.personalcontainers.core.api.ApiParameters.LOG_SINCE;
+import static org.personalcontainers.core.api.ApiParameters.LOG_TAIL;
+import static org.personalcontainers.core.api.ApiParameters.NODE;
+import static org.personalcontainers.core.api.ApiParameters.REVISION;
+import static org.personalcontainers.core.api.ApiParameters.STACK;
+import static org.personalcontainers.core.api.ApiParameters.WAIT;
+
+import org.personalcontainers.core.api.AgentExecRequest;
+import org.personalcontainers.core.api.AgentUploadRequest;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ApiParameter;
+import org.personalcontainers.core.api.BootstrapMessages.Candidates;
+import org.personalcontainers.core.api.ExecEvent;
+import org.personalcontainers.core.api.ExecInput;
+import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.NodeTasks;
+import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.compose.ExternalResource;
+import org.personalcontainers.core.doctor.DiagnosticReport;
+import org.personalcontainers.core.doctor.DiagnosticRequest;
+import org.personalcontainers.core.doctor.SupportFiles;
+import org.personalcontainers.core.health.ManagerHealth;
+import org.personalcontainers.core.health.NodeHealth;
+import org.personalcontainers.core.image.RegistryRequest;
+import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.json.ObserveResponse;
+import org.personalcontainers.core.json.ProbeResponse;
+import org.personalcontainers.core.json.StepEnvelope;
+import org.personalcontainers.core.json.SwarmJoinTokenMessage;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.status.BrickFileReport;
+import org.personalcontainers.core.status.DirectoryContents;
+import org.personalcontainers.core.status.DirectorySpace;
+import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.core.status.SwarmId;
+import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.status.UsageCounters;
+import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.transport.http.BoundedHttpClient;
+import org.personalcontainers.transport.join.AddressedAdmission;
+import org.personalcontainers.transport.join.AdmissionDelivery;
+import org.personalcontainers.transport.join.BootstrapReservationRequest;
+import org.personalcontainers.transport.join.BootstrapReservationResult;
+import org.personalcontainers.transport.join.ForwardedJoin;
+import org.personalcontainers.transport.join.JoinChallenge;
+import org.personalcontainers.transport.join.JoinDecision;
+import org.personalcontainers.transport.join.JoinHello;
+import org.personalcontainers.transport.join.JoinPoll;
+import org.personalcontainers.transport.join.PreBootstrapState;
+
+/**
+ * The agent's API. A server binds an endpoint with {@link AgentRoute}, and a client calls it with
+ * {@link BoundedHttpClient#send}. The agent's router assigns the permissions; the roles of users do
+ * not apply. A body of type byte[] has a format that only its two ends know.
+ */
+public final class AgentEndpoints {
+  public static final ApiParameter<Long> EPOCH =
+      new ApiParameter<>("epoch", Long.class, "Epoch of the leader's fence");
+  public static final ApiParameter<Long> TERM =
+      new ApiParameter<>("term", Long.class, "Raft term of the leader's fence");
+  public static final ApiParameter<String> SIGNATURE =
+      new ApiParameter<>("signature", String.class, "Signature of the fence");
+  public static final ApiParameter<String> REVOKED =
+      new ApiParameter<>("revoked", String.class, "The leader's list of revoked keys");
+  public static final ApiParameter<Long> WITHIN =
+      new ApiParameter<>("within", Long.class, "Maximum age of the observation, in milliseconds");
+  public static final ApiParameter<Long> LATEST_AFTER =
+      new ApiParameter<>("latestAfter", Long.class, "Seconds until an old observation is returned");
+  public static final ApiParameter<SwarmId> SWARM =
+      new ApiParameter<>("swarm", SwarmId.class, "The swarm that the node must manage");
+  public static final ApiParameter<SwarmRole> ROLE =
+      new ApiParameter<>("role", SwarmRole.class, "Role of the joining node");
+  public static final ApiParameter<String> SERVICES =
+      new ApiParameter<>("services", String.class, "Service names, separated by commas");
+  public static final ApiParameter<String> NETWORKS =
+      new ApiParameter<>("networks", String.class, "Network names, separated by commas");
+  public static final ApiParameter<Boolean> SIZES =
+      new ApiParameter<>("sizes", Boolean.class, "Measure the volumes, which is slow");
+  public static final ApiParameter<ExternalResource.Kind> KIND =
+      new ApiParameter<>("kind", ExternalResource.Kind.class, "Kind of resource");
+  public static final ApiParameter<HostPath> DIRECTORY =
+      new ApiParameter<>("path", HostPath.class, "Directory on the node");
+  public static final ApiParameter<String> HTTP_HOST =
+      new ApiParameter<>("host", String.class, "Host header of the probe");
+  public static final ApiParameter<String> HTTP_PATH =
+      new ApiParameter<>("path", String.class, "Path of the probe");
+
+  // Reconciliation. AgentProtocol encodes observations and steps, because it tolerates other
+  // versions.
+  public static final ApiEndpoint<NoBody, AgentInfo> GET_NODE =
+      declare("GET", "/v1/node", "Identify the agent").returns(AgentInfo.class);
+  public static final ApiEndpoint<NoBody, ObserveResponse> OBSERVE =
+      declare("GET", "/v1/observation", "Observe the node; 204 if a long poll saw no change")
+          .parameters(EPOCH, TERM, REVISION, SIGNATURE, REVOKED, WITHIN, LATEST_AFTER, HASH, WAIT)
+          .returns(ObserveResponse.class);
+  public static final ApiEndpoint<StepEnvelope, StepResult> RUN_STEP =
+      declare("POST", "/v1/steps", "Run a step").body(StepEnvelope.class).returns(StepResult.class);
+  public static final ApiEndpoint<NoBody, SwarmJoinTokenMessage> GET_JOIN_TOKEN =
+      declare("GET", "/v1/join-token", "Get a join token of the swarm")
+          .parameters(SWARM, ROLE)
+          .returns(SwarmJoinTokenMessage.class);
+
+  // Monitoring
+  public static final ApiEndpoint<NoBody, NodeHealth> GET_HEALTH =
+      declare("GET", "/v1/health", "Get the measurements for health checks")
+          .returns(NodeHealth.class);
+  public static final ApiEndpoint<NoBody, UsageCounters> GET_USAGE =
+      declare("GET", "/v1/usage", "Get the resource counters").returns(UsageCounters.class);
+  public static final ApiEndpoint<DiagnosticRequest, DiagnosticReport> RUN_DIAGNOSTICS =
+      declare("POST", "/v1/diagnostics", "Run the checks on this node; the body is optional")
+          .body(DiagnosticRequest.class)
+          .returnsLarge(DiagnosticReport.class);
+  public static final ApiEndpoint<NoBody, SupportFiles> GET_SUPPORT_FILES =
+      declare("GET", "/v1/support-files", "Get the logs and diagnostics of this node")
+          .returnsLarge(SupportFiles.class);
+  public static final ApiEndpoint<NoBody, byte[]> GET_METRICS =
+      declare("GET", "/metrics", "Get the agent's metrics").returns(byte[].class);
+  public static final ApiEndpoint<NoBody, byte[]> GET_DOCKER_METRICS =
+      declare("GET", "/metrics/docker", "Get Docker's metrics").returns(byte[].class);
+
+  // The whole swarm, on a swarm manager
+  public static final ApiEndpoint<NoBody, StackLogs> GET_LOGS =
+      declare("GET", "/v1/logs", "Get the logs of services")
+          .parameters(STACK, SERVICES, LOG_TAIL, LOG_SINCE, LOG_AFTER, LOG_FAILED, WAIT)
+          .returnsLarge(StackLogs.class);
+  public static final ApiEndpoint<NoBody, StackTasks> LIST_STACK_TASKS =
+      declare("GET", "/v1/tasks", "List the tasks of a stack")
+          .parameters(STACK)
+          .returnsLarge(StackTasks.class);
+  public static final ApiEndpoint<NoBody, NodeTasks> LIST_NODE_TASKS =
+      declare("GET", "/v1/node-tasks", "List the tasks of a node")
+          .parameters(NODE)
+          .returnsLarge(NodeTasks.class);
+  public static final ApiEndpoint<NoBody, ExternalResource.Names> LIST_RESOURCES =
+      declare("GET", "/v1/resources", "List the networks, configs or secrets")
+          .parameters(KIND)
+          .returnsLarge(ExternalResource.Names.class);
+  public static final ApiEndpoint<NoBody, byte[]> GET_ROUTES =
+      declare("GET", "/v1/routes", "Get the routing snapshot for a worker").returns(byte[].class);
+  public static final ApiEndpoint<NoBody, byte[]> GET_SCRAPE_TARGETS =
+      declare("GET", "/v1/scrape-targets", "Get the targets of Prometheus")
+          .parameters(NETWORKS)
+          .returns(byte[].class);
+
+  // Containers and images
+  public static final ApiEndpoint<AgentExecRequest, ExecEvent> EXEC =
+      declare("POST", "/v1/exec", "Run a command in a container")
+          .body(AgentExecRequest.class)
+          .streams(ExecEvent.class);
+  public static final ApiEndpoint<ExecInput, ExecInput.Result> SEND_EXEC_INPUT =
+      declare("POST", "/v1/exec/input", "Send a message to an exec session")
+          .parameters(EXEC_SESSION)
+          .body(ExecInput.class)
+          .returns(ExecInput.Result.class);
+  public static final ApiEndpoint<RegistryRequest, RegistryResponse> QUERY_REGISTRY =
+      declare("POST", "/v1/registry", "Run a request about images or registries")
+          .body(RegistryRequest.class)
+          .returns(RegistryResponse.class);
+  public static final ApiEndpoint<NoBody, ProbeResponse> PROBE_INTERNAL_INGRESS =
+      declare("GET", "/v1/internal-ingress/probe", "Send a request to the internal entry point")
+          .parameters(HTTP_HOST, HTTP_PATH)
+          .returns(ProbeResponse.class);
+
+  // Storage
+  public static final ApiEndpoint<NoBody, DockerVolumes> LIST_DOCKER_VOLUMES =
+      declare("GET", "/v1/docker-volumes", "List the named volumes")
+          .parameters(SIZES)
+          .returnsLarge(DockerVolumes.class);
+  public static final ApiEndpoint<NoBody, DirectorySpace> GET_DIRECTORY_SPACE =
+      declare("GET", "/v1/directory-space", "Measure a directory and its disk")
+          .parameters(DIRECTORY)
+          .returns(DirectorySpace.class);
+  public static final ApiEndpoint<NoBody, DirectoryContents> GET_DIRECTORY_CONTENTS =
+      declare("GET", "/v1/directory-contents", "Summarize the directory of a local volume")
+          .parameters(DIRECTORY)
+          .returns(DirectoryContents.class);
+  public static final ApiEndpoint<BrickFileReport.Query, BrickFileReport> READ_BRICK_FILES =
+      declare("POST", "/v1/brick-files", "Get the copies of files in a brick")
+          .body(BrickFileReport.Query.class)
+          .returnsLarge(BrickFileReport.class);
+  public static final ApiEndpoint<AgentUploadRequest, UploadResult> UPLOAD =
+      declare("POST", "/v1/uploads", "Write a piece of an upload, or check whether it exists")
+          .body(AgentUploadRequest.class)
+          .returns(UploadResult.class);
+
+  // Joining. JOIN_HELLO and JOIN_POLL are the only endpoints for unauthenticated clients.
+  public static final ApiEndpoint<JoinHello, JoinChallenge> JOIN_HELLO =
+      declare("POST", "/v1/join", "Start a join request")
+          .body(JoinHello.class)
+          .returns(JoinChallenge.class);
+  public static final ApiEndpoint<JoinPoll, JoinDecision> JOIN_POLL =
+      declare("POST", "/v1/join/proof", "Prove the join key and wait for a decision")
+          .body(JoinPoll.class)
+          .returns(JoinDecision.class);
+  public static final ApiEndpoint<NoBody, Candidates> LIST_JOIN_REQUESTS =
+      declare("GET", "/v1/join-requests", "List the nodes that request to join")
+          .returns(Candidates.class);
+  public static final ApiEndpoint<NoBody, PreBootstrapState> GET_BOOTSTRAP_CANDIDATES =
+      declare("GET", "/v1/bootstrap-candidates", "Get the join key and the pending nodes")
+          .returnsLarge(PreBootstrapState.class);
+  public static final ApiEndpoint<BootstrapReservationRequest, BootstrapReservationResult> CLAIM =
+      declare("POST", "/v1/claims", "Reserve pending nodes for a bootstrap")
+          .body(BootstrapReservationRequest.class)
+          .returns(BootstrapReservationResult.class);
+  public static final ApiEndpoint<AddressedAdmission, AdmissionDelivery> ADMIT =
+      declare("POST", "/v1/admissions", "Admit a claimed node")
+          .body(AddressedAdmission.class)
+          .returns(AdmissionDelivery.class);
+
+  // The manager of the node
+  public static final ApiEndpoint<NoBody, NoBody> START_MANAGER =
+      declare("POST", "/v1/manager", "Start the manager").returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, NoBody> STOP_MANAGER =
+      declare("DELETE", "/v1/membership", "Stop and disable the manager")
+          .parameters(EPOCH, TERM, REVISION)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<byte[], byte[]> FORWARD_MEMBER_COMMAND =
+      memberCommand(byte[].class, byte[].class);
+
+  // The manager serves these on its socket, for the agent of its node.
+  public static final ApiEndpoint<NoBody, ManagerHealth> GET_MANAGER_HEALTH =
+      declare("GET", "/v1/manager-health", "Get the manager's health").returns(ManagerHealth.class);
+  public static final ApiEndpoint<ForwardedJoin.Hello, JoinChallenge> FORWARD_JOIN_HELLO =
+      declare("POST", "/v1/join-requests/hello", "Prove the join key to a joining node")
+          .body(ForwardedJoin.Hello.class)
+          .returns(JoinChallenge.class);
+  public static final ApiEndpoint<ForwardedJoin, JoinDecision> FORWARD_JOIN_POLL =
+      declare("POST", "/v1/join-requests/poll", "Decide on a join request")
+          .body(ForwardedJoin.class)
+          .returns(JoinDecision.class);
+
+  private AgentEndpoints() {}
+
+  /** The agent forwards this request to the manager's socket. Only managers know its types. */
+  public static <Q, R> ApiEndpoint<Q, R> memberCommand(Class<Q> command, Class<R> status) {
+    return declare("POST", "/v1/membership", "Run a command of the leader in the manager")
+        .parameters(EPOCH, TERM, REVISION)
+        .body(command)
+        .returns(status);
+  }
+
+  /** Returns a call that carries the leader's fence. */
+  public static <Q, R> ApiCall<Q, R> fenced(ApiEndpoint<Q, R> endpoint, Fence fence) {
+    return endpoint
+        .with(EPOCH, fence.epoch())
+        .with(TERM, fence.term())
+        .with(REVISION, fence.revision());
+  }
+}
