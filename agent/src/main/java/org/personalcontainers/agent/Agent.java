@@ -1,25 +1,15 @@
 package org.personalcontainers.agent;
 
-import org.personalcontainers.transport.agent.AgentEndpoints;
-import org.personalcontainers.transport.agent.AgentInfo;
-import org.personalcontainers.transport.agent.AgentRoute;
-import org.personalcontainers.gluster.host.BrickFileReader;
-import org.personalcontainers.agent.server.DockerEndpoints;
-import java.time.Instant;
-import org.personalcontainers.core.health.NodeHealth;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.GroupPrincipal;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -29,8 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
-import org.personalcontainers.agent.docker.DockerVolumeReader;
-import org.personalcontainers.agent.docker.IngressContainer;
 import org.personalcontainers.agent.doctor.DiagnosticsEndpoint;
 import org.personalcontainers.agent.doctor.SupportFilesEndpoint;
 import org.personalcontainers.agent.exec.ExecEndpoint;
@@ -65,6 +53,7 @@ import org.personalcontainers.agent.server.AgentAuthorizer;
 import org.personalcontainers.agent.server.AgentAuthorizer.Permission;
 import org.personalcontainers.agent.server.AgentMetrics;
 import org.personalcontainers.agent.server.AgentRouter;
+import org.personalcontainers.agent.server.DockerEndpoints;
 import org.personalcontainers.agent.server.FenceCheckFilter;
 import org.personalcontainers.agent.server.ObservationEndpoint;
 import org.personalcontainers.agent.server.StepEndpoint;
@@ -76,38 +65,35 @@ import org.personalcontainers.agent.status.StatusSnapshot;
 import org.personalcontainers.agent.status.TaskCountWatcher;
 import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
-import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.health.MachineHealth;
-import org.personalcontainers.core.health.NetworkHealth;
+import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
-import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.BrickFileReport;
-import org.personalcontainers.core.status.DirectoryContents;
-import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.gluster.host.BrickFileReader;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.gluster.host.StorageHealthProbe;
 import org.personalcontainers.transport.acceptor.RefusalLog;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentInfo;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.UnixGroups;
 
 /** A running agent. Wires its components together and owns its sockets. */
@@ -122,7 +108,7 @@ final class Agent implements AutoCloseable {
   private static final Duration FACT_CACHE_TTL = Duration.ofSeconds(2);
 
   private static final Duration ADDRESS_POLL_INTERVAL = Duration.ofSeconds(2);
-  private static final String OPERATOR_GROUP = "pcctl";
+  private static final Duration MOUNT_CHECK_INTERVAL = Duration.ofSeconds(10);
   private static final Executor EXECUTOR = Thread::startVirtualThread;
 
   /**
@@ -146,7 +132,7 @@ final class Agent implements AutoCloseable {
   private final HostFactCollector hostFacts;
   private final StatusPoller poller;
   private final UploadEndpoint uploads;
-  private final MountMaintenanceLoop mountMaintenance;
+
   private final JobScheduler jobs;
   private final StepRecorder recorder;
   private final JoinService joinService;
@@ -176,7 +162,7 @@ final class Agent implements AutoCloseable {
     this.networkMonitor =
         new NetworkMonitor(
             node, paths.root(), host::nodes, new ProcessCommandRunner(List.of()), log);
-    this.mountMaintenance = new MountMaintenanceLoop(host, log);
+
     this.uploads = new UploadEndpoint(paths.root(), host::mounts);
     this.recorder = new StepRecorder(log);
     this.jobs = createScheduler(gluster, host);
@@ -273,11 +259,20 @@ final class Agent implements AutoCloseable {
     Thread.ofVirtual().name("status-poller").start(agent.poller::run);
     Thread.ofVirtual().name("docker-events").start(agent.events::run);
     Thread.ofVirtual().name("task-count-watcher").start(agent.taskCountWatcher()::run);
-    Thread.ofVirtual().name("pause-detector").start(agent::runPauseDetector);
-    Thread.ofVirtual().name("join-service").start(agent.joinService::run);
-    Thread.ofVirtual().name("mount-maintenance").start(agent.mountMaintenance::run);
-    Thread.ofVirtual().name("internal-ingress").start(agent::followAddresses);
-    Thread.ofVirtual().name("prometheus-files").start(() -> agent.prometheusFiles().run(log));
+    PeriodicTask.every(
+        PauseDetector.TICK_INTERVAL, "detect pauses", log, agent.pauseDetector::tick);
+    agent.joinService.start();
+    // A mount can come up without a step, for example at boot. Containers that started earlier do
+    // not
+    // see it, and the manager cannot detect this, because the node looks healthy.
+    PeriodicTask.every(
+        MOUNT_CHECK_INTERVAL,
+        "restart containers with stale mounts",
+        log,
+        () -> agent.host.restartStaleContainers().forEach(log));
+    PeriodicTask.every(
+        ADDRESS_POLL_INTERVAL, "update the internal entry point", log, agent::followAddresses);
+    agent.prometheusFiles().start(log);
     if (paths.isRealHost()) {
       Thread.ofVirtual().name("network-monitor").start(agent.networkMonitor::run);
     }
@@ -296,28 +291,10 @@ final class Agent implements AutoCloseable {
     return new TaskCountWatcher(poller, docker::taskCounts);
   }
 
-  private void runPauseDetector() {
-    try {
-      while (true) {
-        pauseDetector.tick();
-        Thread.sleep(PauseDetector.TICK_INTERVAL);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   /** The address of the internal entry point can appear at any time, for example with a VPN. */
   private void followAddresses() {
-    try {
-      while (true) {
-        if (host.refreshInternalIngress()) {
-          wake();
-        }
-        Thread.sleep(ADDRESS_POLL_INTERVAL);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (host.refreshInternalIngress()) {
+      wake();
     }
   }
 
@@ -329,7 +306,7 @@ final class Agent implements AutoCloseable {
             PosixFilePermissions.fromString("rw-rw----"),
             ServerLimits.forDaemon(),
             router);
-    grantOperatorAccess(paths.socket());
+    UnixGroups.grantToOperators(paths.socket());
     return server;
   }
 
@@ -364,21 +341,6 @@ final class Agent implements AutoCloseable {
     }
   }
 
-  /** If the group does not exist, only root can use the socket. */
-  private static void grantOperatorAccess(Path socket) throws IOException {
-    try {
-      GroupPrincipal operators =
-          socket
-              .getFileSystem()
-              .getUserPrincipalLookupService()
-              .lookupPrincipalByGroupName(OPERATOR_GROUP);
-      Objects.requireNonNull(Files.getFileAttributeView(socket, PosixFileAttributeView.class))
-          .setGroup(operators);
-    } catch (UserPrincipalNotFoundException e) {
-      return;
-    }
-  }
-
   /** Each probe returns within a second, and does slow work in the background. */
   private AgentRoute healthRoute() {
     Supplier<Fact<MachineHealth>> machine =
@@ -390,9 +352,18 @@ final class Agent implements AutoCloseable {
             gluster,
             () -> poller.latest().map(snapshot -> snapshot.observation().status()),
             this::wake);
-    ManagerHealthProbe manager = new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket()));
-    return AgentRoute.of(AgentEndpoints.GET_HEALTH, _ -> new NodeHealth(
-                Instant.now(), BuildVersion.NUMBER, machine.get(), networkMonitor.get(), storage.get(), manager.get()));
+    ManagerHealthProbe manager =
+        new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket()));
+    return AgentRoute.of(
+        AgentEndpoints.GET_HEALTH,
+        _ ->
+            new NodeHealth(
+                Instant.now(),
+                BuildVersion.NUMBER,
+                machine.get(),
+                networkMonitor.get(),
+                storage.get(),
+                manager.get()));
   }
 
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {
@@ -402,7 +373,8 @@ final class Agent implements AutoCloseable {
     DockerEndpoints swarm = new DockerEndpoints(socket, largeResponseLock);
     FenceCheckFilter fenced = new FenceCheckFilter(fenceStore);
     return new AgentRouter(authorizer)
-        .add(Permission.OBSERVE,
+        .add(
+            Permission.OBSERVE,
             AgentRoute.of(AgentEndpoints.GET_NODE, _ -> agentInfo()),
             new ObservationEndpoint(fenceStore, poller, revokedKeys, authorizer).route(),
             healthRoute(),
@@ -415,7 +387,8 @@ final class Agent implements AutoCloseable {
             DirectorySpaceEndpoint.route(),
             new DirectoryContentsEndpoint(host).route(),
             AgentRoute.of(AgentEndpoints.LIST_JOIN_REQUESTS, _ -> joinService.joinRequests()))
-        .add(Permission.EXECUTE,
+        .add(
+            Permission.EXECUTE,
             new StepEndpoint(jobs, clock, STEP_TIMEOUT).route(),
             AgentRoute.of(AgentEndpoints.GET_JOIN_TOKEN, this::joinToken),
             new AgentRoute(AgentEndpoints.EXEC, exec::start),
@@ -423,22 +396,32 @@ final class Agent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, (_, request) -> registry(request)),
             AgentRoute.of(AgentEndpoints.PROBE_INTERNAL_INGRESS, swarm::probeInternalIngress),
             uploads.route(),
-            AgentRoute.of(AgentEndpoints.READ_BRICK_FILES, (_, query) -> BrickFileReader.read(paths.root(), runner, query)),
-            AgentRoute.of(AgentEndpoints.GET_SUPPORT_FILES, _ -> new SupportFilesEndpoint(runner).collect()),
+            AgentRoute.of(
+                AgentEndpoints.READ_BRICK_FILES,
+                (_, query) -> BrickFileReader.read(paths.root(), runner, query)),
+            AgentRoute.of(
+                AgentEndpoints.GET_SUPPORT_FILES, _ -> new SupportFilesEndpoint(runner).collect()),
             fenced.wrap(new ManagerMembershipProxy(manager, paths.managerSocket()).route()),
             fenced.wrap(AgentRoute.of(AgentEndpoints.STOP_MANAGER, _ -> manager.stop())))
-        .add(Permission.ROUTES,
+        .add(
+            Permission.ROUTES,
             RoutingSnapshotEndpoint.forDaemon(socket, largeResponseLock).route(),
             new ScrapeTargetEndpoint(socket, largeResponseLock).route())
-        .add(Permission.METRICS,
-            new AgentRoute(AgentEndpoints.GET_METRICS, new AgentMetrics(recorder, jobs, poller)::handle),
+        .add(
+            Permission.METRICS,
+            new AgentRoute(
+                AgentEndpoints.GET_METRICS, new AgentMetrics(recorder, jobs, poller)::handle),
             new DockerMetricsEndpoint(paths.dockerMetricsSocket()).route())
         .add(Permission.DIAGNOSE, diagnosticsRoute(runner))
-        .add(Permission.BOOTSTRAP, AgentRoute.of(AgentEndpoints.START_MANAGER, _ -> manager.start()))
-        .add(Permission.ADMIT,
-            AgentRoute.of(AgentEndpoints.GET_BOOTSTRAP_CANDIDATES, _ -> joinService.local().candidates()),
+        .add(
+            Permission.BOOTSTRAP, AgentRoute.of(AgentEndpoints.START_MANAGER, _ -> manager.start()))
+        .add(
+            Permission.ADMIT,
+            AgentRoute.of(
+                AgentEndpoints.GET_BOOTSTRAP_CANDIDATES, _ -> joinService.local().candidates()),
             AgentRoute.of(AgentEndpoints.CLAIM, (_, request) -> joinService.claim(request)),
-            AgentRoute.of(AgentEndpoints.ADMIT, (_, admission) -> joinService.local().admit(admission)));
+            AgentRoute.of(
+                AgentEndpoints.ADMIT, (_, admission) -> joinService.local().admit(admission)));
   }
 
   private AgentRoute diagnosticsRoute(CommandRunner runner) {
@@ -464,7 +447,9 @@ final class Agent implements AutoCloseable {
   }
 
   private SwarmJoinTokenMessage joinToken(ServerRequest request) throws IOException {
-    Fact<JoinToken> token = docker.joinToken(request.require(AgentEndpoints.SWARM), request.require(AgentEndpoints.ROLE));
+    Fact<JoinToken> token =
+        docker.joinToken(
+            request.require(AgentEndpoints.SWARM), request.require(AgentEndpoints.ROLE));
     return new SwarmJoinTokenMessage(AgentRoute.known(token).value());
   }
 
@@ -478,7 +463,8 @@ final class Agent implements AutoCloseable {
   }
 
   private AgentInfo agentInfo() {
-    return new AgentInfo(node, BuildVersion.NUMBER, instanceId, fenceStore.highest(), fenceStore.problem());
+    return new AgentInfo(
+        node, BuildVersion.NUMBER, instanceId, fenceStore.highest(), fenceStore.problem());
   }
 
   /** Returns the loopback address of the TLS port that managers connect to. */
@@ -499,27 +485,6 @@ final class Agent implements AutoCloseable {
     challenges.close();
     tlsServer.close();
     joinService.close();
-  }
-
-  /**
-   * Periodically restarts containers that do not see a mount that came up without a step, for
-   * example at boot. The manager cannot detect this, because the node looks healthy. Also runs the
-   * systemd reload that mount steps defer.
-   */
-  private record MountMaintenanceLoop(LinuxHost host, Consumer<String> log) {
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
-
-    /** Runs until the thread is interrupted. */
-    void run() {
-      try {
-        while (!Thread.currentThread().isInterrupted()) {
-          host.restartStaleContainers().forEach(log);
-          Thread.sleep(INTERVAL);
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
   }
 
   /** Wakes the status poller after each job, because the job may have changed the node. */

@@ -1,9 +1,5 @@
 package org.personalcontainers.agent;
 
-import org.personalcontainers.transport.agent.AgentRoute;
-import org.personalcontainers.core.api.BootstrapMessages;
-import org.personalcontainers.transport.join.BootstrapReservationRequest;
-import org.personalcontainers.transport.join.BootstrapReservationResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,23 +17,25 @@ import org.personalcontainers.agent.join.LocalJoinEndpoints;
 import org.personalcontainers.agent.join.MembershipState;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.StatusSnapshot;
-import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.CachedFact;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.RateLimitFilter;
 import org.personalcontainers.transport.http.RequestHandler;
-import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.RevokedKeys;
+import org.personalcontainers.transport.join.BootstrapReservationRequest;
+import org.personalcontainers.transport.join.BootstrapReservationResult;
 import org.personalcontainers.transport.join.JoinAdmission;
 
 /**
@@ -67,7 +64,8 @@ final class JoinService implements AutoCloseable {
   private record JoinSession(
       JoinFileLoader.Result joinFile,
       JoinCoordinator coordinator,
-      List<AgentRoute> publicRoutes, LocalJoinEndpoints local) {}
+      List<AgentRoute> publicRoutes,
+      LocalJoinEndpoints local) {}
 
   /**
    * Creates the service.
@@ -110,7 +108,8 @@ final class JoinService implements AutoCloseable {
             revokedKeys,
             log);
     JoinCoordinator coordinator = JoinCoordinator.open(config, validFile(joinFile));
-    return new JoinSession(joinFile, coordinator, coordinator.joinEndpoints().routes(), coordinator.localEndpoints());
+    return new JoinSession(
+        joinFile, coordinator, coordinator.joinEndpoints().routes(), coordinator.localEndpoints());
   }
 
   /**
@@ -169,21 +168,23 @@ final class JoinService implements AutoCloseable {
    * Sends join requests, and watches for a changed join.yml or host name, until this node is a
    * cluster member.
    */
-  void run() {
+  void start() {
     session.coordinator().start();
-    try {
-      while (!isMember()) {
-        Thread.sleep(POLL_INTERVAL);
-        if (isRenamed()) {
-          log.accept("the host name has changed; restarting the agent");
-          restart.run();
-          return;
-        }
-        reloadJoinFile();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    PeriodicTask task = new PeriodicTask("watch join.yml", POLL_INTERVAL, log);
+    task.repeat(
+        POLL_INTERVAL,
+        POLL_INTERVAL,
+        () -> {
+          if (isMember()) {
+            task.stop();
+          } else if (isRenamed()) {
+            log.accept("the host name has changed; restarting the agent");
+            task.stop();
+            restart.run();
+          } else {
+            reloadJoinFile();
+          }
+        });
   }
 
   boolean isMember() {
@@ -250,8 +251,12 @@ final class JoinService implements AutoCloseable {
     return local().joinRequests(this::swarmManagers);
   }
 
-  BootstrapReservationResult claim(BootstrapReservationRequest request) throws InterruptedException {
-    return local().claim(request, () -> manager.enableAndStart().map(error -> error.message() + "; " + error.remedy()));
+  BootstrapReservationResult claim(BootstrapReservationRequest request)
+      throws InterruptedException {
+    return local()
+        .claim(
+            request,
+            () -> manager.enableAndStart().map(error -> error.message() + "; " + error.remedy()));
   }
 
   LocalJoinEndpoints local() {

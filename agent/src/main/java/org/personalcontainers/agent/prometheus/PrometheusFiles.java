@@ -1,7 +1,5 @@
 package org.personalcontainers.agent.prometheus;
 
-import org.personalcontainers.transport.agent.AgentEndpoints;
-import org.personalcontainers.transport.http.RequestTarget;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,12 +22,15 @@ import org.personalcontainers.agent.docker.DockerApiResponse;
 import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint.DiscoveryFiles;
 import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.enrollment.MetricsCertificate;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ExpectedPeer;
+import org.personalcontainers.transport.http.RequestTarget;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.TlsIdentity;
@@ -75,26 +76,8 @@ public record PrometheusFiles(
     }
   }
 
-  /** Runs until the thread is interrupted. Logs a repeated error only once. */
-  public void run(Consumer<String> log) {
-    String lastError = "";
-    try {
-      while (true) {
-        try {
-          update();
-          lastError = "";
-        } catch (IOException | RuntimeException e) {
-          String error = "cannot update the files for Prometheus: " + e.getMessage();
-          if (!error.equals(lastError)) {
-            log.accept(error);
-          }
-          lastError = error;
-        }
-        Thread.sleep(INTERVAL);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  public void start(Consumer<String> log) {
+    PeriodicTask.every(INTERVAL, "update the files for Prometheus", log, this::update);
   }
 
   void update() throws IOException {
@@ -109,7 +92,11 @@ public record PrometheusFiles(
       return;
     }
     renewCertificate();
-    String path = RequestTarget.of(AgentEndpoints.GET_SCRAPE_TARGETS.with(AgentEndpoints.NETWORKS, String.join(",", networks.get()))).toString();
+    String path =
+        RequestTarget.of(
+                AgentEndpoints.GET_SCRAPE_TARGETS.with(
+                    AgentEndpoints.NETWORKS, String.join(",", networks.get())))
+            .toString();
     DiscoveryFiles files =
         JsonCodec.of(DiscoveryFiles.class)
             .read(managers.send(CertificateRole.AGENT, path, new byte[0]).body());

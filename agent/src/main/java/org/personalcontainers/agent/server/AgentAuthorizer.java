@@ -11,7 +11,6 @@ import org.personalcontainers.transport.identity.UnixGroups;
 /** Determines the permissions of a client from its certificate or Unix user. */
 public final class AgentAuthorizer {
   private static final String ROOT_USER = "root";
-  private static final String OPERATOR_GROUP = "pcctl";
 
   /** The Unix user of the manager on the same node. */
   private static final String MANAGER_USER = "pc-manager";
@@ -78,7 +77,7 @@ public final class AgentAuthorizer {
     if (user.user().equals(MANAGER_USER)) {
       return EnumSet.of(Permission.OBSERVE, Permission.ADMIT);
     }
-    return groups.isMember(user, OPERATOR_GROUP)
+    return groups.isMember(user, UnixGroups.OPERATORS)
         ? EnumSet.of(
             Permission.OBSERVE, Permission.BOOTSTRAP, Permission.METRICS, Permission.DIAGNOSE)
         : EnumSet.noneOf(Permission.class);

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.AlertList;
@@ -24,6 +22,7 @@ import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.AlertsSpec;
 import org.personalcontainers.core.spec.AlertsSpec.Channel;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -63,8 +62,9 @@ public final class AlertController implements HealthListener, AutoCloseable {
   private final DurableFile quorumFile;
   private final AlertSender sender;
   private final Consumer<String> log;
-  private final BlockingQueue<Runnable> latest = new ArrayBlockingQueue<>(1);
-  private final Thread thread = Thread.ofVirtual().unstarted(this::run);
+  private final AtomicReference<Optional<Runnable>> latest =
+      new AtomicReference<>(Optional.empty());
+  private final PeriodicTask task;
   private final Map<Channel, Backoff> backoffs = new EnumMap<>(Channel.class);
   private final AlertTracker quorumAlerts;
   private AlertTracker leaderAlerts = new AlertTracker(List.of(), Instant.EPOCH);
@@ -78,37 +78,23 @@ public final class AlertController implements HealthListener, AutoCloseable {
     this.quorumFile = new DurableFile(quorumFile);
     this.sender = new AlertSender();
     this.log = log;
+    this.task = new PeriodicTask("send alerts", POLL_INTERVAL, log);
     this.quorumAlerts = new AlertTracker(readQuorumFile(), now().plus(RESOLVE_DELAY));
   }
 
   public void start() {
-    thread.start();
+    task.repeat(POLL_INTERVAL, POLL_INTERVAL, this::runPass);
   }
 
   @Override
   public void onReport(HealthReport report, boolean leader) {
-    latest.clear();
-    latest.offer(() -> process(report, leader));
+    latest.set(Optional.of(() -> process(report, leader)));
+    task.wake();
   }
 
-  private void run() {
-    String lastError = "";
-    try {
-      while (true) {
-        Runnable pass = latest.poll(POLL_INTERVAL.toSeconds(), TimeUnit.SECONDS);
-        try {
-          resolveQuorumLoss();
-          Optional.ofNullable(pass).ifPresent(Runnable::run);
-        } catch (RuntimeException e) {
-          if (!lastError.equals(e.toString())) {
-            lastError = e.toString();
-            log.accept("cannot send alerts: " + lastError);
-          }
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private void runPass() {
+    resolveQuorumLoss();
+    latest.getAndSet(Optional.empty()).ifPresent(Runnable::run);
   }
 
   void process(HealthReport report, boolean leader) {
@@ -317,6 +303,6 @@ public final class AlertController implements HealthListener, AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    task.close();
   }
 }

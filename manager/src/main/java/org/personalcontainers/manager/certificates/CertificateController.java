@@ -3,18 +3,16 @@ package org.personalcontainers.manager.certificates;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.events.EventSink;
@@ -34,12 +32,11 @@ public final class CertificateController implements AutoCloseable {
 
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(20);
 
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
   private final CertificatePass.Dependencies dependencies;
   private final Supplier<Optional<ReconcilePass>> lastPass;
-  private final Consumer<String> log;
-  private final Semaphore wakeUp = new Semaphore(0);
-  private final Thread thread =
-      Thread.ofVirtual().name("certificate-controller").unstarted(this::run);
+  private final PeriodicTask task;
   private volatile Optional<NameCache> nameCache = Optional.empty();
 
   /** Caches the required names with their inputs, so that compose files are parsed only once. */
@@ -55,7 +52,7 @@ public final class CertificateController implements AutoCloseable {
       Consumer<String> log) {
     this.dependencies = dependencies;
     this.lastPass = lastPass;
-    this.log = log;
+    this.task = new PeriodicTask("reconcile certificates", RETRY_DELAY, log);
   }
 
   /**
@@ -74,8 +71,8 @@ public final class CertificateController implements AutoCloseable {
       Consumer<String> log) {
     CertificateController controller =
         createStopped(store, acme, stateUpdater, clock, lastPass, events, log);
-    store.onChange(controller.wakeUp::release);
-    controller.thread.start();
+    store.onChange(controller.task::wake);
+    controller.task.start(Duration.ZERO, controller::tryPass);
     return controller;
   }
 
@@ -94,27 +91,11 @@ public final class CertificateController implements AutoCloseable {
         log);
   }
 
-  private void run() {
-    try {
-      while (true) {
-        Duration delay = tryPass();
-        wakeUp.tryAcquire(delay.toMillis(), TimeUnit.MILLISECONDS);
-        wakeUp.drainPermits();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   private Duration tryPass() throws InterruptedException {
     try {
       runPass();
     } catch (CertificatePassAbortedException e) {
       return BUSY_INTERVAL;
-    } catch (RuntimeException e) {
-      log.accept(
-          "cannot reconcile certificates: "
-              + Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName()));
     }
     return hasDueOrder() ? BUSY_INTERVAL : IDLE_INTERVAL;
   }
@@ -168,6 +149,6 @@ public final class CertificateController implements AutoCloseable {
   /** Stops the controller and discards the response of any ACME request in flight. */
   @Override
   public void close() {
-    thread.interrupt();
+    task.close();
   }
 }

@@ -3,10 +3,9 @@ package org.personalcontainers.manager.events;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
@@ -29,6 +28,7 @@ public final class EventWriter implements AutoCloseable {
 
   static final int BURST_COMMITS = 200;
   static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration IDLE_INTERVAL = Duration.ofHours(1);
   private static final int MAX_EVENTS_PER_REQUEST = 50;
 
   private final EventLog eventLog;
@@ -36,8 +36,8 @@ public final class EventWriter implements AutoCloseable {
   private final LeaderClient leaderClient;
   private final LongSupplier nanos;
   private final EventRepository repository = new EventRepository();
-  private final Semaphore wakeups = new Semaphore(0);
   private volatile boolean closed;
+  private Runnable stop = () -> {};
   private long nextAttemptAt;
 
   /** The time at which the full burst is available again. Every commit moves it forward. */
@@ -69,31 +69,17 @@ public final class EventWriter implements AutoCloseable {
   public static EventWriter start(
       EventLog eventLog, DocumentStore store, LeaderClient leaderClient, Consumer<String> log) {
     EventWriter writer = new EventWriter(eventLog, store, leaderClient, System::nanoTime);
-    store.onChange(writer.wakeups::release);
-    eventLog.onPending(writer.wakeups::release);
-    Thread.ofVirtual().name("event-writer").start(() -> writer.run(log));
+    PeriodicTask task = new PeriodicTask("store events", SUSTAINED_INTERVAL, log);
+    store.onChange(task::wake);
+    eventLog.onPending(task::wake);
+    writer.stop = task::stop;
+    task.start(
+        Duration.ZERO,
+        () -> {
+          writer.runOnce();
+          return eventLog.pending().isEmpty() ? IDLE_INTERVAL : BATCH_INTERVAL;
+        });
     return writer;
-  }
-
-  private void run(Consumer<String> log) {
-    try {
-      while (!closed) {
-        try {
-          runOnce();
-        } catch (RuntimeException e) {
-          log.accept("cannot store events: " + e);
-          Thread.sleep(SUSTAINED_INTERVAL);
-        }
-        if (eventLog.pending().isEmpty()) {
-          wakeups.acquire();
-        } else {
-          wakeups.tryAcquire(BATCH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        }
-        wakeups.drainPermits();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** Reads new events from the store, and commits or sends one batch if that is due. Blocks. */
@@ -148,6 +134,6 @@ public final class EventWriter implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     eventLog.clear();
-    wakeups.release();
+    stop.run();
   }
 }

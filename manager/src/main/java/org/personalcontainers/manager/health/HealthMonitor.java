@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.health;
 
-import org.personalcontainers.manager.agents.AgentSource;
-import org.personalcontainers.core.health.NodeHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -12,8 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.personalcontainers.core.api.ClusterEvent;
@@ -25,9 +21,12 @@ import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
+import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.agents.AgentSource;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
@@ -68,7 +67,7 @@ public final class HealthMonitor implements AutoCloseable {
   private final Runnable wakeReconciler;
   private final List<HealthListener> listeners = new CopyOnWriteArrayList<>();
   private final HealRateTracker healRates = new HealRateTracker();
-  private final Semaphore stop = new Semaphore(0);
+  private volatile Optional<PeriodicTask> task = Optional.empty();
   private volatile Optional<HealthReport> latest = Optional.empty();
   private volatile Instant refreshed = Instant.MIN;
   private volatile boolean passOutdated;
@@ -108,24 +107,18 @@ public final class HealthMonitor implements AutoCloseable {
    * @param log receives internal errors
    */
   public void start(Consumer<String> log) {
-    Thread.ofVirtual().name("health-monitor").start(() -> run(log));
+    PeriodicTask periodic =
+        new PeriodicTask("run the health checks", INTERVAL, log)
+            .onExit(() -> poller.retain(Map.of()));
+    task = Optional.of(periodic.start(SHORT_INTERVAL, () -> runGuarded(log)));
   }
 
-  private void run(Consumer<String> log) {
+  private Duration runGuarded(Consumer<String> log) throws InterruptedException {
     try {
-      Duration pause = SHORT_INTERVAL;
-      while (!stop.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
-        try {
-          pause = runOnce();
-        } catch (RuntimeException | Error e) {
-          log.accept("the health checks failed: " + InternalErrors.describe(e));
-          pause = INTERVAL;
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      poller.retain(Map.of());
+      return runOnce();
+    } catch (RuntimeException | Error e) {
+      log.accept("the health checks failed: " + InternalErrors.describe(e));
+      return INTERVAL;
     }
   }
 
@@ -410,6 +403,6 @@ public final class HealthMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    stop.release();
+    task.ifPresent(PeriodicTask::stop);
   }
 }

@@ -7,11 +7,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.manager.encryption.StoreEncryption;
@@ -32,9 +31,9 @@ public final class RaftMembershipController implements AutoCloseable {
 
   private final MembershipContext.Services services;
   private final Supplier<Optional<ReconcilePass>> lastPass;
-  private final Semaphore wakeups = new Semaphore(0);
+  private final PeriodicTask task;
   private final long startedAt = System.nanoTime();
-  private volatile boolean closed;
+
   private final MembershipSchedule schedule = new MembershipSchedule(System::nanoTime);
   private final OutdatedLeaderHandover handover;
 
@@ -50,6 +49,9 @@ public final class RaftMembershipController implements AutoCloseable {
       MembershipContext.Services services, Supplier<Optional<ReconcilePass>> lastPass) {
     this.services = services;
     this.lastPass = lastPass;
+    this.task =
+        new PeriodicTask(
+            "check or update the Raft members", MembershipSchedule.MIN_INTERVAL, services.log());
     this.handover = new OutdatedLeaderHandover(services, System::nanoTime);
   }
 
@@ -73,8 +75,9 @@ public final class RaftMembershipController implements AutoCloseable {
       Consumer<String> log) {
     RaftMembershipController controller =
         create(store, encryption, group, self, client, lastPass, stopwatch, eventLog, log);
-    store.onChange(controller::wake);
-    Thread.ofVirtual().name("raft-membership").start(controller::run);
+    store.onChange(controller.task::wake);
+    controller.task.repeat(
+        Duration.ZERO, MembershipSchedule.MIN_INTERVAL, controller::runPassIfDue);
     return controller;
   }
 
@@ -94,36 +97,18 @@ public final class RaftMembershipController implements AutoCloseable {
         lastPass);
   }
 
-  private void wake() {
-    wakeups.release();
-  }
-
-  private void run() {
-    try {
-      while (!closed) {
-        if (isDue()) {
-          runPassSafely();
-        }
-        wakeups.tryAcquire(MembershipSchedule.MIN_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        wakeups.drainPermits();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   /** A failure is retried in a later pass, with a backoff up to the health check interval. */
-  private void runPassSafely() throws InterruptedException {
+  private void runPassIfDue() throws InterruptedException {
+    if (!isDue()) {
+      return;
+    }
     var before = services.store().members();
     schedule.onPassStarted();
     try {
       runPass();
-    } catch (RuntimeException e) {
-      services
-          .log()
-          .accept("cannot check or update which managers are Raft members, will retry: " + e);
+    } finally {
+      schedule.onPassEnded(!before.equals(services.store().members()));
     }
-    schedule.onPassEnded(!before.equals(services.store().members()));
   }
 
   private boolean isDue() {
@@ -209,8 +194,7 @@ public final class RaftMembershipController implements AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
-    wakeups.release();
+    task.stop();
     services.client().close();
   }
 }

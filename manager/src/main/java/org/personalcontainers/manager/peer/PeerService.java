@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -15,6 +13,7 @@ import java.util.stream.Collectors;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.manager.cluster.CachedObservations;
@@ -38,7 +37,7 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   /** How often updates that cause no wake-up, such as a new reconcile pass, are broadcast. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final NodeName self;
   private final Dependencies dependencies;
@@ -47,12 +46,12 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   private final PeerRequestHandler requestHandler;
   private final EncryptionKeyRecovery keyRecovery;
   private final PeerStateSync stateSync;
-  private final Semaphore wakeups = new Semaphore(0);
+
   private final AtomicLong viewChanges = new AtomicLong();
-  private final Thread thread;
+  private final PeriodicTask task;
   private volatile Optional<Membership> membership = Optional.empty();
   private volatile SortedSet<NodeName> connected = new TreeSet<>();
-  private volatile boolean closed;
+
   private PeerBackoff retry = PeerBackoff.NONE;
 
   /**
@@ -87,7 +86,9 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
         new EncryptionKeyRecovery(
             dependencies.keyHolder(), dependencies.eventLog(), dependencies.log());
     this.stateSync = new PeerStateSync(observations, dependencies.log());
-    this.thread = Thread.ofVirtual().name("peer-service").unstarted(this::run);
+    this.task =
+        new PeriodicTask(
+            "exchange state with the other managers", POLL_INTERVAL, dependencies.log());
   }
 
   /**
@@ -98,41 +99,21 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   public static PeerService start(
       NodeName self, Dependencies dependencies, Supplier<Optional<PeerConfig>> configSource) {
     PeerService service = new PeerService(self, dependencies, configSource);
-    service.thread.start();
+    service.task.onExit(service::leave).repeat(Duration.ZERO, POLL_INTERVAL, service::runOnce);
     return service;
   }
 
   /** Signals that the peers or the pending broadcasts may have changed. Never blocks. */
   public void wake() {
-    wakeups.release();
+    task.wake();
   }
 
-  private void run() {
-    try {
-      while (!closed) {
-        runOnce();
-        wakeups.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        wakeups.drainPermits();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      leave();
-    }
-  }
-
-  private void runOnce() {
-    try {
-      updateMembership(configSource.get());
-      keyRecovery.reconcile(peerClients());
-      stateSync.reconcile(peerClients());
-      if (membership.isPresent()) {
-        broadcastObservations(membership.get().group());
-      }
-    } catch (IOException e) {
-      dependencies.log().accept("cannot broadcast to the other managers: " + e.getMessage());
-    } catch (RuntimeException e) {
-      dependencies.log().accept("peer service failed: " + e);
+  private void runOnce() throws IOException {
+    updateMembership(configSource.get());
+    keyRecovery.reconcile(peerClients());
+    stateSync.reconcile(peerClients());
+    if (membership.isPresent()) {
+      broadcastObservations(membership.get().group());
     }
   }
 
@@ -291,13 +272,8 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
-    wake();
-    try {
-      thread.join(CLOSE_TIMEOUT_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    task.stop();
+    task.join(CLOSE_TIMEOUT);
   }
 
   /** Joins the manager peer group. */

@@ -1,17 +1,19 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.transport.agent.AgentEndpoints;
-import org.personalcontainers.manager.agents.AgentSource;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.agents.AgentConnector;
+import org.personalcontainers.manager.agents.AgentSource;
 import org.personalcontainers.manager.agents.ReadOnlyObserver;
 import org.personalcontainers.manager.alerts.AlertController;
 import org.personalcontainers.manager.certificates.AcmeGateway;
@@ -34,27 +36,33 @@ import org.personalcontainers.manager.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.planner.Planner;
 import org.personalcontainers.manager.reconciler.Stopwatch;
-import org.personalcontainers.manager.registry.RegistryLoops;
+import org.personalcontainers.manager.registry.ImageUpdateController;
+import org.personalcontainers.manager.registry.RegistryController;
 import org.personalcontainers.manager.stack.HealthGateController;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StateSchema;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.manager.store.VersionedStore;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
 /** The services that a manager runs once it has a store. */
 final class ClusterRuntime implements AutoCloseable {
+  private static final Duration REGISTRY_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration REGISTRY_RETRY_DELAY = Duration.ofSeconds(10);
+
   private final RaftStoreFactory.OpenStore opened;
   private final ReconcilerRuntime reconciler;
   private final RaftClusterAccess cluster;
   private final RaftMembershipController membership;
   private final PeerService peers;
   private final ReadOnlyObserver observer;
-  private final RegistryLoops registries;
+  private final PeriodicTask registryLogins;
+  private final PeriodicTask imageUpdates;
   private final EventWriter eventWriter;
   private final CertificateController certificates;
-  private final HealthGateController healthGate;
+  private final PeriodicTask healthGate;
   private final HealthMonitor health;
   private final AlertController alerts;
 
@@ -117,8 +125,18 @@ final class ClusterRuntime implements AutoCloseable {
         (node, message) ->
             observers.eventLog().record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
     this.cluster = new RaftClusterAccess(store, reconciler::request, observers.recorder(), peers);
-    ApiContext context = new ApiContext(cluster, InstantSource.system(), observers.eventLog(), connector);
-    this.registries = new RegistryLoops(context,  observers.log());
+    ApiContext context =
+        new ApiContext(cluster, InstantSource.system(), observers.eventLog(), connector);
+    // Each has its own thread, because a registry can respond slowly.
+    this.registryLogins =
+        new PeriodicTask("apply the registry logins", REGISTRY_RETRY_DELAY, observers.log())
+            .repeat(REGISTRY_INTERVAL, REGISTRY_INTERVAL, new RegistryController(context)::runPass);
+    this.imageUpdates =
+        new PeriodicTask("update images", REGISTRY_RETRY_DELAY, observers.log())
+            .repeat(
+                REGISTRY_INTERVAL,
+                REGISTRY_INTERVAL,
+                new ImageUpdateController(context, new Random())::runPass);
     this.membership =
         RaftMembershipController.start(
             store,
@@ -139,9 +157,7 @@ final class ClusterRuntime implements AutoCloseable {
             cluster::lastPass,
             observers.eventLog(),
             observers.log());
-    this.healthGate =
-        HealthGateController.start(
-            context,  observers.log());
+    this.healthGate = HealthGateController.start(context, observers.log());
     this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());
     this.health = startHealthMonitor(context, identity, connector, observers);
   }
@@ -224,7 +240,8 @@ final class ClusterRuntime implements AutoCloseable {
     healthGate.close();
     certificates.close();
     membership.close();
-    registries.close();
+    registryLogins.close();
+    imageUpdates.close();
     eventWriter.close();
     peers.close();
     opened.store().close();

@@ -1,21 +1,17 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.transport.agent.AgentEndpoints;
-import org.personalcontainers.manager.agents.AgentSource;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.manager.agents.AgentConnector;
+import org.personalcontainers.manager.agents.AgentSource;
 import org.personalcontainers.manager.api.ApiWiring;
 import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
@@ -39,6 +35,7 @@ import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.manager.usage.UsageMonitor;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -48,7 +45,7 @@ import org.personalcontainers.transport.identity.UnixGroups;
 
 /** A running manager: its store, its reconciler and its sockets. */
 public final class Manager implements AutoCloseable {
-  private static final String OPERATOR_GROUP = "pcctl";
+
   private static final Duration ADMISSION_HOLD = Duration.ofSeconds(20);
 
   /** The delay between attempts to reach an agent that is still starting. */
@@ -65,19 +62,19 @@ public final class Manager implements AutoCloseable {
   private final BoundedHttpServer socket;
   private final BoundedHttpServer tlsServer;
   private final EventLog eventLog;
-  private final List<Thread> backgroundTasks;
+  private final List<Runnable> stopActions;
 
   private Manager(
       ClusterLifecycle lifecycle,
       BoundedHttpServer socket,
       BoundedHttpServer tlsServer,
       EventLog eventLog,
-      List<Thread> backgroundTasks) {
+      List<Runnable> stopActions) {
     this.eventLog = eventLog;
     this.lifecycle = lifecycle;
     this.socket = socket;
     this.tlsServer = tlsServer;
-    this.backgroundTasks = backgroundTasks;
+    this.stopActions = stopActions;
   }
 
   /**
@@ -141,12 +138,14 @@ public final class Manager implements AutoCloseable {
                 routes,
                 new UnixGroups(paths.groupFile())));
     BoundedHttpServer tlsServer = openPort(paths, self, lifecycle, api, routes);
-    List<Thread> backgroundTasks =
-        List.of(
-            Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper)),
-            Thread.startVirtualThread(usage::run),
-            Thread.startVirtualThread(() -> startKeyLifetimes(keys)));
-    return new Manager(lifecycle, socket, tlsServer, eventLog, backgroundTasks);
+    Thread admissions = Thread.startVirtualThread(() -> resumeAdmissions(lifecycle, bootstrapper));
+    // The lifetime of a join key starts as soon as the clock is set, rather than on its first use.
+    PeriodicTask keyLifetimes =
+        new PeriodicTask("start the lifetimes of join keys", CLOCK_CHECK_INTERVAL, log)
+            .repeat(CLOCK_CHECK_INTERVAL, CLOCK_CHECK_INTERVAL, keys::resolveExpiries);
+    List<Runnable> stopActions =
+        List.of(admissions::interrupt, usage.start(log)::close, keyLifetimes::close);
+    return new Manager(lifecycle, socket, tlsServer, eventLog, stopActions);
   }
 
   private static RequestHandler withMetrics(
@@ -240,23 +239,8 @@ public final class Manager implements AutoCloseable {
             PosixFilePermissions.fromString("rw-rw----"),
             ServerLimits.forDaemon(),
             router);
-    grantOperatorAccess(paths.socket());
+    UnixGroups.grantToOperators(paths.socket());
     return server;
-  }
-
-  /** If the group does not exist, only root can use the socket. */
-  private static void grantOperatorAccess(Path socket) throws IOException {
-    try {
-      var operators =
-          socket
-              .getFileSystem()
-              .getUserPrincipalLookupService()
-              .lookupPrincipalByGroupName(OPERATOR_GROUP);
-      Objects.requireNonNull(Files.getFileAttributeView(socket, PosixFileAttributeView.class))
-          .setGroup(operators);
-    } catch (UserPrincipalNotFoundException e) {
-      return;
-    }
   }
 
   /**
@@ -275,24 +259,9 @@ public final class Manager implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts the lifetime of a join key as soon as the clock is set, rather than on the key's first
-   * use.
-   */
-  private static void startKeyLifetimes(JoinKeyRepository keys) {
-    try {
-      while (true) {
-        Thread.sleep(CLOCK_CHECK_INTERVAL);
-        keys.resolveExpiries();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   @Override
   public void close() throws IOException {
-    backgroundTasks.forEach(Thread::interrupt);
+    stopActions.forEach(Runnable::run);
     eventLog.shutDown();
     socket.close();
     tlsServer.close();

@@ -1,19 +1,16 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.transport.agent.AgentEndpoints;
-import org.personalcontainers.transport.agent.AgentRoute;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.health.ManagerHealth;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.api.ApiRouter;
 import org.personalcontainers.manager.join.JoinRequestEndpoints;
 import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -26,7 +23,6 @@ import org.personalcontainers.transport.identity.UnixGroups;
  */
 final class SocketRouter implements RequestHandler {
   private static final String ROOT = "root";
-  private static final String OPERATOR_GROUP = "pcctl";
 
   private final ApiRouter bootstrap;
   private final List<AgentRoute> agentRoutes;
@@ -44,7 +40,7 @@ final class SocketRouter implements RequestHandler {
     this.agentRoutes = new ArrayList<>(joinEndpoints.routes());
     agentRoutes.add(membership);
     agentRoutes.add(AgentRoute.of(AgentEndpoints.GET_MANAGER_HEALTH, _ -> health.get()));
-this.api = api;
+    this.api = api;
     this.groups = groups;
   }
 
@@ -53,15 +49,15 @@ this.api = api;
     if (!(request.peer() instanceof RemotePeer.LocalUser user)) {
       return ServerResponse.error(ErrorCode.FORBIDDEN, "this socket accepts only local users");
     }
-    
+
     if (user.user().equals(ROOT)) {
       return AgentRoute.dispatch(agentRoutes, operatorHandler(user, request)).handle(request);
     }
-    return groups.isMember(user, OPERATOR_GROUP)
+    return groups.isMember(user, UnixGroups.OPERATORS)
         ? operatorHandler(user, request).handle(request)
         : ServerResponse.error(
             ErrorCode.FORBIDDEN,
-            "permission denied: user " + user.user() + " is not in group " + OPERATOR_GROUP);
+            "permission denied: user " + user.user() + " is not in group " + UnixGroups.OPERATORS);
   }
 
   private RequestHandler operatorHandler(RemotePeer.LocalUser user, ServerRequest request) {

@@ -1,8 +1,5 @@
 package org.personalcontainers.manager.stack;
 
-import org.personalcontainers.manager.agents.AgentConnector;
-import org.personalcontainers.transport.agent.AgentEndpoints;
-import org.personalcontainers.core.json.ProbeResponse;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,20 +16,24 @@ import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.HttpProbe;
 
 /**
  * Watches every deployment that has not passed its {@link HealthGate} while this manager is the
  * leader. The stored gates are the only state that matters, so the next leader continues the work.
  */
-public final class HealthGateController implements AutoCloseable {
+public final class HealthGateController {
   private static final Duration BUSY_INTERVAL = Duration.ofMillis(50);
 
   /** The delay between passes while only failed or slow deployments are watched. */
@@ -48,7 +49,6 @@ public final class HealthGateController implements AutoCloseable {
   private final Prober internalProber;
   private final Executor executor;
   private final Map<Deployment, DeploymentMonitor> monitors = new HashMap<>();
-  private Optional<Thread> thread = Optional.empty();
 
   /**
    * The periods of the health gate.
@@ -102,39 +102,35 @@ public final class HealthGateController implements AutoCloseable {
   }
 
   /** Starts a controller on its own thread. */
-  public static HealthGateController start(
-      ApiContext context, Consumer<String> log) {
+  public static PeriodicTask start(ApiContext context, Consumer<String> log) {
     Prober https =
         (node, host, path) ->
             new HttpProbe(new InetSocketAddress(node.address().value(), HTTPS_PORT), host, path)
                 .probe();
-    Prober internal = (node, host, path) -> {
-      var call = AgentEndpoints.PROBE_INTERNAL_INGRESS.with(AgentEndpoints.HTTP_HOST, host).with(AgentEndpoints.HTTP_PATH, path);
-      return context.agents().trySend(node, call, AgentConnector.TIMEOUT).flatMap(ProbeResponse::status).map(OptionalInt::of).orElseGet(OptionalInt::empty);
-    };
+    Prober internal =
+        (node, host, path) -> {
+          var call =
+              AgentEndpoints.PROBE_INTERNAL_INGRESS
+                  .with(AgentEndpoints.HTTP_HOST, host)
+                  .with(AgentEndpoints.HTTP_PATH, path);
+          return context
+              .agents()
+              .trySend(node, call, AgentConnector.TIMEOUT)
+              .flatMap(ProbeResponse::status)
+              .map(OptionalInt::of)
+              .orElseGet(OptionalInt::empty);
+        };
     HealthGateController controller =
         new HealthGateController(
             context, Timing.DEFAULT, https, internal, Thread::startVirtualThread);
-    controller.thread =
-        Optional.of(Thread.ofVirtual().name("health-gate").start(() -> controller.run(log)));
-    return controller;
+    return new PeriodicTask("check the health of stacks", RETRY_DELAY, log)
+        .repeat(Duration.ZERO, Duration.ZERO, controller::runAndAwaitChange);
   }
 
-  private void run(Consumer<String> log) {
-    try {
-      while (true) {
-        long changes = context.cluster().changes();
-        try {
-          runPass(Duration.ofNanos(System.nanoTime()));
-          context.cluster().awaitChange(changes, interval());
-        } catch (RuntimeException e) {
-          log.accept("cannot check the health of stacks: " + e.getMessage());
-          Thread.sleep(RETRY_DELAY);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private void runAndAwaitChange() throws InterruptedException {
+    long changes = context.cluster().changes();
+    runPass(Duration.ofNanos(System.nanoTime()));
+    context.cluster().awaitChange(changes, interval());
   }
 
   private Duration interval() {
@@ -231,10 +227,5 @@ public final class HealthGateController implements AutoCloseable {
                     .filter(node -> input.spec().ingress().isIngressNode(node.name()))
                     .filter(node -> input.status(node.name()).isPresent()))
         .toList();
-  }
-
-  @Override
-  public void close() {
-    thread.ifPresent(Thread::interrupt);
   }
 }

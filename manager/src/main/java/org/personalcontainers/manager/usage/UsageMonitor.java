@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.usage;
 
-import org.personalcontainers.manager.agents.AgentSource;
-import org.personalcontainers.core.status.UsageCounters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,14 +17,18 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ClusterUsage;
 import org.personalcontainers.core.api.RecentUsage;
 import org.personalcontainers.core.compose.SwarmServiceName;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.UsageCounters;
+import org.personalcontainers.manager.agents.AgentSource;
 
 /**
  * Measures the usage of all nodes: on request, and once a minute for the history. Every manager
@@ -76,17 +78,11 @@ public final class UsageMonitor {
     this.clock = clock;
   }
 
-  /** Records the history until the thread is interrupted. */
-  public void run() {
-    try {
-      while (true) {
-        Thread.sleep(RECORD_INTERVAL);
-        record();
-      }
-    } catch (InterruptedException e) {
-      updateNodes(List.of());
-      Thread.currentThread().interrupt();
-    }
+  /** Records the history until the task is closed. */
+  public PeriodicTask start(Consumer<String> log) {
+    return new PeriodicTask("record the resource usage", RECORD_INTERVAL, log)
+        .onExit(() -> updateNodes(List.of()))
+        .repeat(RECORD_INTERVAL, RECORD_INTERVAL, this::record);
   }
 
   /** Returns the current usage. Blocks for a few seconds at most. */

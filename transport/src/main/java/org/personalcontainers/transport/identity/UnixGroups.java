@@ -4,13 +4,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Looks up group membership in a file such as /etc/group. The file is read on every call, so
  * changes apply without a restart. Groups that exist only in a directory service are not found.
  */
 public final class UnixGroups {
+  /** The group whose members can use pcctl on a node. */
+  public static final String OPERATORS = "pcctl";
+
   private static final int MEMBERS_FIELD = 3;
   private static final long MAX_BYTES = 1 << 20;
 
@@ -44,5 +50,22 @@ public final class UnixGroups {
     return fields.length > MEMBERS_FIELD
         && fields[0].equals(group)
         && List.of(fields[MEMBERS_FIELD].split(",", -1)).contains(user);
+  }
+
+  /**
+   * Gives a socket to the operators' group. If that does not exist, only root can use the socket.
+   */
+  public static void grantToOperators(Path socket) throws IOException {
+    try {
+      var operators =
+          socket
+              .getFileSystem()
+              .getUserPrincipalLookupService()
+              .lookupPrincipalByGroupName(OPERATORS);
+      Objects.requireNonNull(Files.getFileAttributeView(socket, PosixFileAttributeView.class))
+          .setGroup(operators);
+    } catch (UserPrincipalNotFoundException e) {
+      return;
+    }
   }
 }
