@@ -125,13 +125,13 @@ final class AppTest extends ShopStackFixture {
     "shop --internal --env A, expected NAME=VALUE",
     "shop --internal --volume ./data:/data, expected NAME:TARGET or PATH:TARGET",
     "shop --internal --name ../x, stack name",
-    "shop --internal --port 81, --port requires a domain",
+    "shop --internal --port 81, port: this setting requires a domain",
     "shop --domain a.example.org --auth me --open, conflicting options",
     "shop --domain a.example.org --auth me:swordfish, not allowed on the command line",
     "shop --domain a.example.org --auth me:$2y$10$short, not allowed on the command line",
     "shop --domain a.example.org --auth me, the password for me is empty",
     "shop --domain a.example.org --auth @/no/such/file, cannot read /no/such/file",
-    "Shop! --internal --name shop, invalid image reference",
+    "Shop! --internal --name shop, invalid image",
   })
   void rejectsInvalidOptions(String args, String expected) {
     CliResult result = app(args.split(" "));
@@ -190,7 +190,7 @@ final class AppTest extends ShopStackFixture {
     app("shop:1", "--internal", "--name=shop", "--no-wait");
     CliResult bad = fixture.run("app", "update", "shop", ":$ 2");
     assertEquals(ExitCode.INVALID_INPUT, bad.code());
-    assertTrue(bad.err().contains("invalid image reference"), bad.err());
+    assertTrue(bad.err().contains("invalid image"), bad.err());
   }
 
   @Test

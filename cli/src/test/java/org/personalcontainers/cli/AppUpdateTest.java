@@ -108,7 +108,7 @@ final class AppUpdateTest extends ShopStackFixture {
     assertTrue(reject(UPDATE + " --volume-rm /a").contains("the app does not have \"/a\""));
     assertTrue(reject(UPDATE + " --domain-rm a.example.org").contains("the last domain"));
     succeed(UPDATE + " --internal --domain-rm a.example.org --yes");
-    assertTrue(reject(UPDATE + " --port 81").contains("--port requires a domain"));
+    assertTrue(reject(UPDATE + " --port 81").contains("port: this setting requires a domain"));
   }
 
   @Test

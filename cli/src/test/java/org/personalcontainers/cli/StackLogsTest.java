@@ -104,7 +104,7 @@ final class StackLogsTest extends ShopStackFixture {
   void reportsUnreachableAgent() {
     CliResult result = fixture.run("stack", "logs", "blog");
     assertEquals(ExitCode.UNREACHABLE, result.code());
-    assertTrue(result.err().contains("no log source configured"), result.err());
+    assertTrue(result.err().contains("cannot read container logs on pi1"), result.err());
   }
 
   /** A busy swarm may return the logs only on a retry. */

@@ -406,6 +406,7 @@ public final class DockerEngine implements DockerDaemon {
         registry.remember(image.value(), result);
         yield new RegistryResponse.Done();
       }
+      case RegistryRequest.FindKnown(var image) -> registry.findKnown(image.value());
       case RegistryRequest.Inspect(var image, var credential) ->
           registry.inspect(image.value(), credential, REGISTRY_TIMEOUT);
     };

@@ -70,6 +70,20 @@ final class DockerRegistryApi {
     return result;
   }
 
+  /** Fails with {@link Cause#NOT_FOUND} only if Docker says that it does not have the image. */
+  RegistryResponse findKnown(String image) {
+    if (lastResult(image).filter(RegistryResponse.Manifest.class::isInstance).isPresent()) {
+      return new RegistryResponse.Done();
+    }
+    DockerApiResponse response = api.get("/images/" + image + "/json");
+    if (response instanceof DockerApiResponse.Ok) {
+      return new RegistryResponse.Done();
+    }
+    boolean missing = response instanceof DockerApiResponse.Failed failed && failed.status() == 404;
+    return new RegistryResponse.Failed(
+        missing ? Cause.NOT_FOUND : Cause.OTHER, DockerResults.reason(response));
+  }
+
   synchronized void remember(String image, RegistryResponse result) {
     results.putLast(image, result);
     if (results.size() > MAX_RESULTS) {

@@ -2,15 +2,15 @@ package org.personalcontainers.cli.app;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
-import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.stack.StackChangeFlow;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppSpec;
-import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -64,66 +64,20 @@ final class AppDeployCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    AppArguments arguments = new AppArguments(args);
+    AppArguments arguments = new AppArguments(args, console);
     String image = args.matchedPositionalValue(0, "");
     StackName name = arguments.name(image);
-    DeployedApp deployed =
-        CliOptions.isSet(args, AppOptions.SHOW)
-            ? DeployedApp.none(name)
-            : DeployedApp.fetch(name, args, console);
-    checkExposure(deployed, args);
-    if (!CliOptions.isSet(args, AppOptions.NAME)) {
-      deployed.checkNothingLost(arguments.domainsAndPaths());
+    if (arguments.isSet(AppOptions.SHOW)) {
+      return arguments.show(() -> arguments.toChange(Optional.of(image), List::of).create(name));
     }
-    checkAuthenticationKept(deployed, args);
-    List<BasicAuthLogin> logins = new BasicAuthResolver(args, console).logins(deployed.logins());
-    AppSpec app = arguments.applyTo(AppSpec.of(name, image), image, logins);
-    // An update keeps omitted options, so any difference to it is caused by an omitted option.
-    Optional<String> resetWarning =
-        deployed
-            .app()
-            .filter(current -> !arguments.applyTo(current, image, logins).equals(app))
-            .map(
-                _ ->
-                    "app %s already exists, and this deployment resets the options that you omitted%s"
-                        .formatted(name, deployed.updateHint()));
-    return arguments.deploy(app, resetWarning, console);
-  }
-
-  /** Omitting {@code --internal} never makes an app public, not even with {@code --yes}. */
-  private static void checkExposure(DeployedApp deployed, ParseResult args) {
-    if (!CliOptions.isSet(args, AppOptions.DOMAIN)
-        && !CliOptions.isSet(args, AppOptions.INTERNAL)) {
-      throw CliException.invalidInput(
-          "either --domain or --internal is required\n"
-              + "Use --domain NAME, or --internal if only other services connect to the app."
-              + deployed.updateHint());
-    }
-    if (deployed.app().filter(AppSpec::isOnInternalEntryPoint).isPresent()
-        && !CliOptions.isSet(args, AppOptions.INTERNAL)
-        && !CliOptions.isSet(args, AppOptions.PUBLIC)) {
-      throw CliException.invalidInput(
-          "app "
-              + deployed.name()
-              + " is currently internal, but --internal is missing\n"
-              + "Use --internal to keep it private, or --public to make it public."
-              + deployed.updateHint());
-    }
-  }
-
-  /** Omitting {@code --auth} never removes authentication, not even with {@code --yes}. */
-  private static void checkAuthenticationKept(DeployedApp deployed, ParseResult args) {
-    if (!deployed.logins().isEmpty()
-        && CliOptions.isSet(args, AppOptions.DOMAIN)
-        && Stream.of(AppOptions.AUTH, AppOptions.OPEN)
-            .noneMatch(option -> CliOptions.isSet(args, option))) {
-      throw CliException.invalidInput(
-          "app "
-              + deployed.name()
-              + " currently requires a password, but --auth is missing\nUse --auth "
-              + deployed.logins().getFirst().user()
-              + " to keep authentication, or --open to remove it."
-              + deployed.updateHint());
-    }
+    AppChange change =
+        arguments.toChange(
+            Optional.of(image),
+            () -> arguments.fetchSource(name).app(name).map(AppSpec::logins).orElse(List.of()));
+    var call =
+        ApiEndpoints.DEPLOY_APP
+            .call(change)
+            .with(ApiParameters.OVERWRITE, arguments.isSet(AppOptions.NAME));
+    return StackChangeFlow.deployApp(name, call, args, console);
   }
 }

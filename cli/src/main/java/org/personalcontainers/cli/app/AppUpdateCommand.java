@@ -8,8 +8,8 @@ import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.stack.StackChangeFlow;
 import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppSpec;
-import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -60,23 +60,17 @@ final class AppUpdateCommand implements CliCommand {
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     StackName name = StackChangeFlow.parseName(args.matchedPositionalValue(0, ""));
-    AppArguments arguments = new AppArguments(args);
-    AppSpec current = DeployedApp.fetch(name, args, console).require();
+    AppArguments arguments = new AppArguments(args, console);
+    AppSpec current = AppArguments.valid(() -> arguments.fetchSource(name).requireApp(name));
     if (!args.hasMatchedPositional(1) && !AppOptions.hasUpdateOption(args)) {
       return StackChangeFlow.runNamed(
           args, console, StackChangeFlow.Goal.RUNNING, ApiEndpoints.UPDATE_STACK_IMAGES);
     }
-    String image = resolveImage(args.matchedPositionalValue(1, current.image()), current.image());
-    List<BasicAuthLogin> logins = new BasicAuthResolver(args, console).logins(current.logins());
-    return arguments.deploy(arguments.applyTo(current, image, logins), Optional.empty(), console);
-  }
-
-  /**
-   * Applies a bare tag or digest to the current image name. A registry port is not mistaken for a
-   * tag.
-   */
-  private static String resolveImage(String argument, String current) {
-    String name = current.replaceFirst("@.*$", "").replaceFirst(":[^/]*$", "");
-    return argument.startsWith(":") || argument.startsWith("@") ? name + argument : argument;
+    AppChange change =
+        arguments.toChange(
+            Optional.ofNullable(args.matchedPositionalValue(1, null)), current::logins);
+    return arguments.isSet(AppOptions.SHOW)
+        ? arguments.show(() -> change.applyTo(current))
+        : StackChangeFlow.deployApp(name, ApiEndpoints.UPDATE_APP.call(change), args, console);
   }
 }

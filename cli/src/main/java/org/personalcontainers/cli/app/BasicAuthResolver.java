@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.stack.BcryptPasswords;
 import org.personalcontainers.core.compose.BasicAuthLogin;
@@ -36,22 +35,11 @@ final class BasicAuthResolver {
    */
   List<BasicAuthLogin> logins(List<BasicAuthLogin> existing) {
     List<String> values = List.of(args.matchedOptionValue(AppOptions.AUTH, NONE));
-    validate(values, CliOptions.isSet(args, AppOptions.OPEN));
+
     try {
       return values.stream().flatMap(value -> logins(value, existing)).toList();
     } catch (IllegalArgumentException invalid) {
       throw CliException.invalidInput(AppOptions.AUTH + ": " + invalid.getMessage());
-    }
-  }
-
-  private void validate(List<String> values, boolean open) {
-    if (!values.isEmpty() && open) {
-      throw CliException.invalidInput(
-          "conflicting options: "
-              + AppOptions.AUTH
-              + " and "
-              + AppOptions.OPEN
-              + " cannot be used together");
     }
   }
 

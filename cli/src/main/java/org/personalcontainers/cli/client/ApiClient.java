@@ -301,7 +301,13 @@ public final class ApiClient implements AutoCloseable {
 
   private static CliException exceptionFor(ErrorCode code, String message) {
     return switch (code) {
-      case BAD_REQUEST, NOT_FOUND, UNKNOWN_ENDPOINT, UNPROCESSABLE, INVALID_SPEC, INVALID_STACK ->
+      case BAD_REQUEST,
+          NOT_FOUND,
+          UNKNOWN_ENDPOINT,
+          UNPROCESSABLE,
+          INVALID_SPEC,
+          INVALID_STACK,
+          IMAGE_NOT_FOUND ->
           CliException.invalidInput(message);
       case NO_CLUSTER, UNAVAILABLE, NO_LEADER, UNKNOWN_OUTCOME -> CliException.unreachable(message);
       default -> CliException.failed(message);

@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.stack;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,6 +26,7 @@ import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackSource;
+import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.VariableName;
@@ -62,13 +64,10 @@ public record StackChangeFlow(
   }
 
   ExitCode execute(ApiCall<?, DeployStackResult> request) {
-    return execute(request, Optional.empty(), Optional.empty());
+    return execute(request, Optional.empty());
   }
 
-  private ExitCode execute(
-      ApiCall<?, DeployStackResult> request,
-      Optional<String> resetWarning,
-      Optional<ComposeInput> compose) {
+  private ExitCode execute(ApiCall<?, DeployStackResult> request, Optional<ComposeInput> compose) {
     DeployStackResult preview = client.send(request.dryRun());
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     printNotices(preview);
@@ -79,11 +78,11 @@ public record StackChangeFlow(
     if (dryRun || format() == OutputFormat.TABLE) {
       show(preview);
     }
-    resetWarning.ifPresent(console::warn);
+
     if (dryRun) {
       return ExitCode.SUCCESS;
     }
-    return switch (confirmRemovals(preview, resetWarning.isPresent())) {
+    return switch (confirmRemovals(preview)) {
       case NO -> ExitCode.FAILURE;
       case YES -> {
         uploads.run();
@@ -106,8 +105,8 @@ public record StackChangeFlow(
     return OutputFormat.of(args);
   }
 
-  private ConfirmationPrompt.Choice confirmRemovals(DeployStackResult preview, boolean resets) {
-    return StackPlanText.removalQuestion(preview, resets)
+  private ConfirmationPrompt.Choice confirmRemovals(DeployStackResult preview) {
+    return StackPlanText.removalQuestion(preview)
         .map(
             question ->
                 ConfirmationPrompt.confirm(
@@ -177,21 +176,6 @@ public record StackChangeFlow(
       VariableValues values,
       ParseResult args,
       CliConsole console) {
-    return deploy(name, compose, values, Optional.empty(), args, console);
-  }
-
-  /**
-   * Deploys the compose file under the given name.
-   *
-   * @param resetWarning if set, it is printed after the plan, and the user must confirm the change
-   */
-  public static ExitCode deploy(
-      StackName name,
-      ComposeInput compose,
-      VariableValues values,
-      Optional<String> resetWarning,
-      ParseResult args,
-      CliConsole console) {
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       VariableValues stored = new VariableValues(fetchSource(client, name).settings());
       VariableValues resolved =
@@ -199,16 +183,46 @@ public record StackChangeFlow(
       ValidatedStack stack = ValidatedStack.of(compose, resolved, stored.byName());
       AcmeEmailPrompt.prompt(name, client, args, console);
       StackChangeFlow flow = new StackChangeFlow(client, args, console, name, Goal.RUNNING);
-      ExitCode code = flow.execute(flow.deployRequest(stack), resetWarning, Optional.of(compose));
-      boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
-      if (code == ExitCode.SUCCESS && flow.format() == OutputFormat.TABLE && !dryRun) {
-        StackUrls.of(stack.file(), internalPort(stored))
-            .forEach(url -> console.out().print(url + "\n"));
+      ExitCode code = flow.execute(flow.deployRequest(stack), Optional.of(compose));
+      if (flow.isDeployed(code)) {
+        flow.printUrls(stack, stored);
         StackExtensions.notes(compose.text(), stack.file().values())
             .ifPresent(notes -> console.out().print("\n" + notes + "\n"));
       }
       return code;
     }
+  }
+
+  /** Sends the settings of an app, from which the manager generates its compose file. */
+  public static ExitCode deployApp(
+      StackName name,
+      ApiCall<AppChange, DeployStackResult> call,
+      ParseResult args,
+      CliConsole console) {
+    try (ApiClient client = new EndpointResolver(console).manager(args)) {
+      StackChangeFlow flow = new StackChangeFlow(client, args, console, name, Goal.RUNNING);
+      ExitCode code = flow.execute(call.with(ApiParameters.STACK, name));
+      if (flow.isDeployed(code)) {
+        StackSource source = fetchSource(client, name);
+        VariableValues stored = new VariableValues(source.settings());
+        ComposeInput file =
+            ComposeInput.ofApp(source.file(), source.text().getBytes(StandardCharsets.UTF_8));
+        flow.printUrls(ValidatedStack.of(file, stored), stored);
+      }
+      return code;
+    }
+  }
+
+  /** Returns whether the URLs and notes of the stack are due. */
+  private boolean isDeployed(ExitCode code) {
+    return code == ExitCode.SUCCESS
+        && format() == OutputFormat.TABLE
+        && !CliOptions.isSet(args, CliOptions.DRY_RUN);
+  }
+
+  private void printUrls(ValidatedStack stack, VariableValues stored) {
+    StackUrls.of(stack.file(), internalPort(stored))
+        .forEach(url -> console.out().print(url + "\n"));
   }
 
   private static int internalPort(VariableValues stored) {

@@ -45,12 +45,8 @@ final class StackPlanText {
     return plain ? text : YamlScalars.format(text);
   }
 
-  /**
-   * Returns the start of the question to ask, or empty if the change removes nothing.
-   *
-   * @param resets whether the change resets settings to their defaults
-   */
-  static Optional<String> removalQuestion(DeployStackResult plan, boolean resets) {
+  /** Returns the start of the question to ask, or empty if the change removes nothing. */
+  static Optional<String> removalQuestion(DeployStackResult plan) {
     List<String> removed = new ArrayList<>();
     plan.services().stream()
         .filter(service -> service.kind() == DeployStackResult.Kind.REMOVE)
@@ -63,7 +59,7 @@ final class StackPlanText {
     if (settings > 0) {
       removed.add(settings + (settings == 1 ? " setting" : " settings"));
     }
-    if (resets) {
+    if (plan.resetsApp().orElse(false)) {
       return Optional.of("Reset the omitted options of app " + plan.stack());
     }
     return removed.isEmpty()

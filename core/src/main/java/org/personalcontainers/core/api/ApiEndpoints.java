@@ -41,6 +41,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiEndpoint.Routing;
+import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.doctor.DiagnosticReport;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.health.HealthReport;
@@ -522,11 +523,29 @@ public final class ApiEndpoints {
           .parameters(STACK, DRY_RUN)
           .body(DeployComposeRequest.class)
           .returns(DeployStackResult.class);
-  public static final ApiEndpoint<CreateAppRequest, DeployStackResult> CREATE_APP =
+  public static final ApiEndpoint<AppChange, DeployStackResult> CREATE_APP =
       declare("POST", "/v1/apps/{stack}", "Deploy an image as a new app; 409 if the stack exists")
           .role(DEPLOYER)
           .parameters(STACK, DRY_RUN)
-          .body(CreateAppRequest.class)
+          .body(AppChange.class)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<AppChange, DeployStackResult> DEPLOY_APP =
+      declare(
+              "PUT",
+              "/v1/apps/{stack}",
+              "Create or replace an app; omitted settings are reset, but an omission never makes the app public or removes its logins")
+          .role(DEPLOYER)
+          .parameters(STACK, ApiParameters.OVERWRITE, DRY_RUN)
+          .body(AppChange.class)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<AppChange, DeployStackResult> UPDATE_APP =
+      declare(
+              "POST",
+              "/v1/apps/{stack}/update",
+              "Change the named settings of an app, and keep the others")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(AppChange.class)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<NoBody, Catalogue> LIST_CATALOGUE =
       declare("GET", "/v1/catalogue", "List the built-in stacks")

@@ -140,6 +140,11 @@ public final class ApiParameters {
           "to list revisions, run: pcctl stack history STACK");
   public static final ApiParameter<Boolean> CREATE_ONLY =
       new ApiParameter<>("create_only", Boolean.class, "Return 409 if the secret exists");
+  public static final ApiParameter<Boolean> OVERWRITE =
+      new ApiParameter<>(
+          "overwrite",
+          Boolean.class,
+          "Also replace a stack that is not an app, and drop omitted domains and volumes");
   public static final ApiParameter<String> LOG_SERVICE =
       new ApiParameter<>("service", String.class, "Return only the logs of this service");
   public static final ApiParameter<Long> LOG_TAIL =

@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.StackName;
  * @param diff a line diff against the previously deployed file, if any
  * @param mounts what replaces the bind mounts of local paths; set only by a dry run
  * @param passwords the passwords that this deployment generated; never set by a dry run
+ * @param resetsApp true if omitted settings of an app are reset; clients ask for confirmation
  */
 public record DeployStackResult(
     StackName stack,
@@ -28,7 +29,8 @@ public record DeployStackResult(
     List<String> notices,
     String diff,
     List<BindMapping> mounts,
-    Optional<SortedMap<VariableName, String>> passwords) {
+    Optional<SortedMap<VariableName, String>> passwords,
+    Optional<Boolean> resetsApp) {
   public DeployStackResult {
     mounts = List.copyOf(mounts);
     passwords = passwords.map(SortedCopies::copy).filter(all -> !all.isEmpty());
@@ -43,22 +45,44 @@ public record DeployStackResult(
       List<Service> services,
       List<String> notices,
       String diff) {
-    this(stack, outcome, content, services, notices, diff, List.of(), Optional.empty());
+    this(
+        stack,
+        outcome,
+        content,
+        services,
+        notices,
+        diff,
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public DeployStackResult withMounts(List<BindMapping> newMounts) {
     return new DeployStackResult(
-        stack, outcome, content, services, notices, diff, newMounts, passwords);
+        stack, outcome, content, services, notices, diff, newMounts, passwords, resetsApp);
   }
 
   public DeployStackResult withNotices(List<String> newNotices) {
     return new DeployStackResult(
-        stack, outcome, content, services, newNotices, diff, mounts, passwords);
+        stack, outcome, content, services, newNotices, diff, mounts, passwords, resetsApp);
   }
 
   public DeployStackResult withPasswords(SortedMap<VariableName, String> generated) {
     return new DeployStackResult(
-        stack, outcome, content, services, notices, diff, mounts, Optional.of(generated));
+        stack,
+        outcome,
+        content,
+        services,
+        notices,
+        diff,
+        mounts,
+        Optional.of(generated),
+        resetsApp);
+  }
+
+  public DeployStackResult withAppReset() {
+    return new DeployStackResult(
+        stack, outcome, content, services, notices, diff, mounts, passwords, Optional.of(true));
   }
 
   /** For a change without a compose file. */

@@ -26,6 +26,8 @@ public enum ErrorCode {
   UNPROCESSABLE(422),
   INVALID_SPEC(422),
   INVALID_STACK(422),
+  /** An update names an image that neither its registry nor any node has. */
+  IMAGE_NOT_FOUND(422),
   RATE_LIMITED(429),
   HEADERS_TOO_LARGE(431),
   INTERNAL(500),

@@ -1,11 +1,16 @@
 package org.personalcontainers.core.api;
 
+import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.app.AppComposeFile;
+import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StackName;
 
 /**
  * The source of a stack's latest deployment.
@@ -30,5 +35,25 @@ public record StackSource(
   @Override
   public String toString() {
     return "StackSource[" + file + "]";
+  }
+
+  /** Returns the app with its scale and updated image, or empty if the stack is not an app. */
+  public Optional<AppSpec> app(StackName name) {
+    return file.startsWith(AppComposeFile.FILE_PREFIX)
+        ? AppComposeFile.parse(name, text).map(app -> app.with(overrides))
+        : Optional.empty();
+  }
+
+  /** Throws {@link InvalidValueException} if the stack is not an app. */
+  public AppSpec requireApp(StackName name) {
+    return app(name)
+        .orElseThrow(
+            () ->
+                file.isEmpty()
+                    ? new InvalidValueException(
+                        "no such app: " + name, "to list apps, run: pcctl app ls")
+                    : new InvalidValueException(
+                        "stack " + name + " is not an app: it was deployed from " + file,
+                        "edit that file, then run: pcctl stack deploy " + file));
   }
 }

@@ -24,6 +24,9 @@ public sealed interface RegistryRequest {
   record ShareInspection(ImageReference image, RegistryResponse result)
       implements RegistryRequest {}
 
+  /** Succeeds if the node has the image, or has found it in its registry. Queries no registry. */
+  record FindKnown(ImageReference image) implements RegistryRequest {}
+
   /** Reads the image's manifest. The agent uses the result to explain why tasks fail. */
   record Inspect(ImageReference image, Optional<RegistryCredential> credential)
       implements RegistryRequest {}

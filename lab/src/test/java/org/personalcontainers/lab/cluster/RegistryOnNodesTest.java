@@ -281,4 +281,23 @@ class RegistryOnNodesTest {
     assertTrue(updated.ok() && !updated.out().startsWith("No changes"), updated.text());
     assertTrue(RetryingCli.run(pi1, update).out().startsWith("No changes"));
   }
+
+  @Test
+  @Order(9)
+  void updateToMissingTagIsRefusedUnlessANodeHasTheImage() {
+    String[] tasks = {
+      "docker", "service", "ps", "-q", "--filter", "desired-state=running", "tool_app"
+    };
+    String before = pi1.output(tasks);
+
+    CommandResult refused = RetryingCli.run(pi1, "pcctl", "app", "update", "tool", ":1.O", "--yes");
+    assertFalse(refused.ok(), refused.text());
+    assertTrue(refused.err().contains("tool:1.O does not exist"), refused.text());
+    assertEquals(before, pi1.output(tasks));
+
+    pi1.shell("tar -c -C / usr/bin/busybox | docker import - " + registry + "/tool:1.O");
+    CommandResult local =
+        RetryingCli.run(pi1, "pcctl", "app", "update", "tool", ":1.O", "--dry-run");
+    assertTrue(local.ok(), local.text());
+  }
 }

@@ -9,6 +9,7 @@ import org.personalcontainers.core.api.Catalogue;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.StackName;
@@ -17,6 +18,7 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.spec.SpecUpdater;
+import org.personalcontainers.manager.stack.AppDeployment;
 import org.personalcontainers.manager.stack.CatalogueStack;
 import org.personalcontainers.manager.stack.FormValues;
 import org.personalcontainers.manager.stack.PreparedDeployment;
@@ -34,12 +36,23 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
         ApiRoute.of(ApiEndpoints.DEPLOY_FROM_CATALOGUE, this::deployFromCatalogue),
         ApiRoute.of(
             ApiEndpoints.CREATE_APP,
-            (request, form) ->
-                deploy(request, PreparedDeployment.ofApp(context, authorize(request), form))),
+            (request, change) -> deploy(request, app(request, change).create())),
+        ApiRoute.of(
+            ApiEndpoints.DEPLOY_APP,
+            (request, change) ->
+                deploy(
+                    request, app(request, change).replace(request.isSet(ApiParameters.OVERWRITE)))),
+        ApiRoute.of(
+            ApiEndpoints.UPDATE_APP,
+            (request, change) -> deploy(request, app(request, change).update())),
         ApiRoute.of(
             ApiEndpoints.DEPLOY_COMPOSE,
             (request, form) ->
                 deploy(request, PreparedDeployment.ofCompose(context, authorize(request), form))));
+  }
+
+  private AppDeployment app(ApiRequest request, AppChange change) {
+    return new AppDeployment(context, authorize(request), change);
   }
 
   /** Runs before the stack's stored values are read. */
@@ -53,8 +66,9 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
   private DeployStackResult deploy(ApiRequest request, PreparedDeployment prepared)
       throws InterruptedException {
     DeployStackResult result = stacks.deploy(request, prepared.request(), prepared.edit());
-    return result.withNotices(
-        Stream.concat(prepared.notices().stream(), result.notices().stream()).toList());
+    return (prepared.resetsApp() ? result.withAppReset() : result)
+        .withNotices(
+            Stream.concat(prepared.notices().stream(), result.notices().stream()).toList());
   }
 
   /** Saves the email address last, so that an invalid deployment changes nothing. */

@@ -3,13 +3,11 @@ package org.personalcontainers.manager.api;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.DeployStackRequest;
@@ -20,13 +18,9 @@ import org.personalcontainers.core.api.RestartStackRequest;
 import org.personalcontainers.core.api.ScaleStackRequest;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackPasswordList;
-import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
@@ -35,30 +29,28 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.registry.ImageExistenceCheck;
 import org.personalcontainers.manager.registry.ImageUpdateRecord;
 import org.personalcontainers.manager.spec.SpecStackDeployer;
 import org.personalcontainers.manager.stack.BindSourceUploads;
-import org.personalcontainers.manager.stack.ExternalResourceCheck;
 import org.personalcontainers.manager.stack.ServiceOverrider;
 import org.personalcontainers.manager.stack.StackEdit;
 import org.personalcontainers.manager.stack.StackHistoryView;
 import org.personalcontainers.manager.stack.StackPasswords;
 import org.personalcontainers.manager.stack.StackRepository;
-import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.manager.stack.StackStartStop;
 import org.personalcontainers.manager.stack.StackUpdater;
 import org.personalcontainers.manager.stack.StackView;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
-record StackEndpoints(
-    ApiContext context, BindSourceUploads uploads) {
+record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
   private static final Set<PlanResponse.Kind> TRANSIENT_KINDS =
       EnumSet.of(PlanResponse.Kind.NODE, PlanResponse.Kind.DEPENDENCY, PlanResponse.Kind.SAFETY);
 
   List<ApiRoute> all() {
     return List.of(
         ApiRoute.of(ApiEndpoints.LIST_STACKS, this::list),
-        ApiRoute.of(ApiEndpoints.GET_STACK_SOURCE, this::source),
+        ApiRoute.of(ApiEndpoints.GET_STACK_SOURCE, request -> historyView(request).source()),
         ApiRoute.of(ApiEndpoints.GET_STACK, request -> historyView(request).details(request)),
         ApiRoute.of(ApiEndpoints.GET_STACK_HISTORY, request -> historyView(request).history()),
         ApiRoute.of(ApiEndpoints.READ_STACK_PASSWORDS, this::passwords),
@@ -135,46 +127,6 @@ record StackEndpoints(
         : stack;
   }
 
-  /** Before the first deployment, returns only the settings from cluster.yml. */
-  private StackSource source(ApiRequest apiRequest) {
-    StackName name = apiRequest.path(ApiParameters.STACK);
-    StackUpdater updater = new StackUpdater(context, name);
-    Optional<StackRevision> revision =
-        updater
-            .lookup()
-            .currentContent()
-            .flatMap(content -> StackRepository.of(context).find(name, content));
-    VariableValues settings =
-        VariableValues.merge(
-            updater.specSettings().values(),
-            masked(revision),
-            VariableValues.builtIn(name),
-            SpecStackSettings.defaults(context.state().spec(), name));
-    return new StackSource(
-        revision.map(StackRevision::file).orElse(""),
-        revision.map(StackRevision::text).orElse(""),
-        settings.byName(),
-        revision.map(StackRevision::overrides).orElseGet(Collections::emptySortedMap));
-  }
-
-  /** Reveals only that a secret value is set. */
-  private static VariableValues masked(Optional<StackRevision> revision) {
-    SortedMap<VariableName, VariableValue> masked = new TreeMap<>();
-    revision
-        .map(StackRevision::settingValues)
-        .orElse(VariableValues.NONE)
-        .byName()
-        .forEach((name, value) -> masked.put(name, masked(value)));
-    return new VariableValues(masked);
-  }
-
-  /** An empty value stays empty, because it disables the parts of the file that depend on it. */
-  private static VariableValue masked(VariableValue value) {
-    return value instanceof VariableValue.Secret && !value.reveal().isEmpty()
-        ? new VariableValue.Secret("***")
-        : value;
-  }
-
   private StackPasswordList passwords(ApiRequest apiRequest) {
     context.lastPass();
     StackName name = apiRequest.path(ApiParameters.STACK);
@@ -200,7 +152,9 @@ record StackEndpoints(
     StackName name = apiRequest.path(ApiParameters.STACK);
     StackUpdater updater = new StackUpdater(context, name);
     DeployStackResult change =
-        uploads.checkExisting(updater.deploy(request, edit, apiRequest));
+        uploads.checkExisting(
+            updater.deploy(
+                request, edit, new ImageExistenceCheck(context, name)::validate, apiRequest));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     updateTracing(apiRequest);
     return change;

@@ -1,7 +1,9 @@
 package org.personalcontainers.manager.stack;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -10,9 +12,11 @@ import org.personalcontainers.core.api.StackDetails;
 import org.personalcontainers.core.api.StackHistory;
 import org.personalcontainers.core.api.StackHistory.Status;
 import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -135,5 +139,44 @@ public record StackHistoryView(ApiContext context, StackName name) {
   static boolean isSecret(VariableValue value) {
     return value instanceof VariableValue.Secret
         || URL_WITH_PASSWORD.matcher(value.reveal()).find();
+  }
+
+  /** Before the first deployment, returns only the settings from cluster.yml. */
+  public StackSource source() {
+    StackUpdater updater = new StackUpdater(context, name);
+    Optional<StackRevision> revision =
+        updater
+            .lookup()
+            .currentContent()
+            .flatMap(content -> StackRepository.of(context).find(name, content));
+    VariableValues settings =
+        VariableValues.merge(
+            updater.specSettings().values(),
+            masked(revision),
+            VariableValues.builtIn(name),
+            SpecStackSettings.defaults(context.state().spec(), name));
+    return new StackSource(
+        revision.map(StackRevision::file).orElse(""),
+        revision.map(StackRevision::text).orElse(""),
+        settings.byName(),
+        revision.map(StackRevision::overrides).orElseGet(Collections::emptySortedMap));
+  }
+
+  /** Reveals only that a secret value is set. */
+  private static VariableValues masked(Optional<StackRevision> revision) {
+    SortedMap<VariableName, VariableValue> masked = new TreeMap<>();
+    revision
+        .map(StackRevision::settingValues)
+        .orElse(VariableValues.NONE)
+        .byName()
+        .forEach((name, value) -> masked.put(name, masked(value)));
+    return new VariableValues(masked);
+  }
+
+  /** An empty value stays empty, because it disables the parts of the file that depend on it. */
+  private static VariableValue masked(VariableValue value) {
+    return value instanceof VariableValue.Secret && !value.reveal().isEmpty()
+        ? new VariableValue.Secret("***")
+        : value;
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiParameters;
@@ -47,9 +48,15 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     this(context, name, new StackStateLookup(context, name));
   }
 
+  /**
+   * Deploys a compose file.
+   *
+   * @param check can refuse the new revision by throwing an {@link ApiException}
+   */
   public DeployStackResult deploy(
       DeployStackRequest request,
       Optional<StackEdit> edit,
+      Consumer<StackRevision> check,
       RequestContext apiRequest)
       throws InterruptedException {
     context.lastPass();
@@ -83,6 +90,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         edit.map(base -> base.complete(parsed.revision()))
             .orElse(parsed.revision())
             .withOverrides(updated);
+    check.accept(revision);
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
       return submit(revision, warnings, apiRequest).withMounts(parsed.mounts());
     }

@@ -78,6 +78,8 @@ class ApiRolesTest {
       deployer POST /v1/stacks/{stack}
       deployer POST /v1/stacks/{stack}/compose
       deployer POST /v1/apps/{stack}
+      deployer PUT /v1/apps/{stack}
+      deployer POST /v1/apps/{stack}/update
       viewer GET /v1/catalogue
       deployer GET /v1/catalogue/{stack}
       deployer POST /v1/catalogue/{stack}

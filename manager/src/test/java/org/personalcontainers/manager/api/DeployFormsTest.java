@@ -24,16 +24,17 @@ import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.Catalogue;
-import org.personalcontainers.core.api.CreateAppRequest;
 import org.personalcontainers.core.api.DeployComposeRequest;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackRequest.BindSource;
 import org.personalcontainers.core.api.DeployStackRequest.SourceType;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.ScaleStackRequest;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.compose.BindSourcePath;
@@ -77,13 +78,25 @@ class DeployFormsTest {
   }
 
   private static ApiCall<?, DeployStackResult> app(String name, String fields) {
-    return call(ApiEndpoints.CREATE_APP, name)
-        .withBody(
-            JsonCodec.of(CreateAppRequest.class)
-                .read(
-                    ("{\"image\": \"nginx:1\", \"internal\": false, " + fields + "}")
-                        .replace('\'', '"')
-                        .getBytes(StandardCharsets.UTF_8)));
+    return app(ApiEndpoints.CREATE_APP, name, "'image': 'nginx:1', " + fields);
+  }
+
+  private static ApiCall<?, DeployStackResult> app(
+      ApiEndpoint<AppChange, DeployStackResult> endpoint, String name, String fields) {
+    byte[] json = ("{" + fields + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    return call(endpoint, name).withBody(JsonCodec.of(AppChange.class).read(json));
+  }
+
+  private static String add(String field, String item) {
+    return "'%s': {'add': ['%s'], 'remove': []}".formatted(field, item);
+  }
+
+  private static String env(String pairs) {
+    return "'env': {'set': {%s}, 'setSecret': {}, 'remove': []}".formatted(pairs);
+  }
+
+  private AppSpec deployedApp(String name) throws InterruptedException {
+    return source(name).requireApp(new StackName(name));
   }
 
   private static ApiCall<?, DeployStackResult> builtIn(String name, Map<String, String> values) {
@@ -129,7 +142,12 @@ class DeployFormsTest {
     ApiCall<?, DeployStackResult> wiki =
         app(
             "wiki",
-            "'domain': 'wiki.example.org', 'port': 3000, 'replicas': 2, 'memory': '64M', 'env': {'TZ': 'UTC', 'DB_PASSWORD': 'canary'}, 'volumes': ['/opt/docker/services/wiki:/data']");
+            String.join(
+                ", ",
+                add("domains", "wiki.example.org"),
+                "'port': 3000, 'replicas': 2, 'memory': '64M'",
+                env("'TZ': 'UTC', 'DB_PASSWORD': 'canary'"),
+                add("volumes", "/opt/docker/services/wiki:/data")));
     DeployStackResult plan = users.ok(ROOT, wiki.with(ApiParameters.DRY_RUN, true));
     assertEquals(Outcome.DRY_RUN, plan.outcome());
     assertTrue(plan.notices().toString().contains("deploy core"), plan.notices().toString());
@@ -154,16 +172,70 @@ class DeployFormsTest {
   }
 
   @Test
+  void updateChangesOnlyNamedSettingsAndKeepsSecrets() throws InterruptedException {
+    deploy(
+        app(
+            "wiki",
+            add("domains", "wiki.example.org")
+                + ", 'port': 3000, "
+                + env("'DB_PASSWORD': 'canary'")));
+    AppSpec before = deployedApp("wiki");
+
+    deploy(app(ApiEndpoints.UPDATE_APP, "wiki", "'image': ':2'"));
+
+    assertEquals("nginx:2", deployedApp("wiki").image());
+    assertEquals(before.web(), deployedApp("wiki").web());
+    assertTrue(stacks.storedRevisions("wiki").getFirst().contains("canary"));
+    assertEquals(
+        ErrorCode.UNPROCESSABLE,
+        error(app(ApiEndpoints.UPDATE_APP, "other", "'replicas': 2")).code());
+  }
+
+  @Test
+  void replacementRemovesLoginsOnlyOnRequest() throws InterruptedException {
+    String domain = add("domains", "wiki.example.org");
+    deploy(app("wiki", domain + ", " + add("logins", "me:$2y$10$" + "a".repeat(53))));
+    String omitted = "'image': 'nginx:1', " + domain;
+
+    assertEquals(
+        ErrorCode.UNPROCESSABLE, error(app(ApiEndpoints.DEPLOY_APP, "wiki", omitted)).code());
+    assertEquals(1, deployedApp("wiki").logins().size());
+
+    deploy(app(ApiEndpoints.DEPLOY_APP, "wiki", omitted + ", 'open': true"));
+    assertEquals(List.of(), deployedApp("wiki").logins());
+  }
+
+  @Test
+  void replacementReportsThatItResetsOmittedSettings() throws InterruptedException {
+    deploy(app("wiki", "'replicas': 2"));
+    String fields = "'image': 'nginx:1', 'internal': true";
+
+    assertEquals(
+        Optional.of(true),
+        users.ok(ROOT, app(ApiEndpoints.DEPLOY_APP, "wiki", fields).dryRun()).resetsApp());
+    assertEquals(
+        Optional.empty(),
+        users
+            .ok(ROOT, app(ApiEndpoints.DEPLOY_APP, "wiki", fields + ", 'replicas': 3").dryRun())
+            .resetsApp());
+  }
+
+  @Test
   void appErrorNamesField() throws InterruptedException {
-    String none = "'env': {}, 'volumes': [], ";
     Map<String, String> cases =
         Map.of(
-            "domain", none + "'domain': 'a b'",
-            "port", none + "'domain': 'a.example.org', 'port': 0",
-            "replicas", none + "'replicas': -1",
-            "memory", none + "'memory': '5'",
-            "env", "'env': {'1': 'x'}, 'volumes': []",
-            "volumes", "'env': {}, 'volumes': ['./a:/a']");
+            "domains",
+            add("domains", "a b"),
+            "port",
+            add("domains", "a.example.org") + ", 'port': 0",
+            "replicas",
+            "'replicas': -1",
+            "memory",
+            "'memory': '5'",
+            "env",
+            env("'1': 'x'"),
+            "volumes",
+            add("volumes", "./a:/a"));
     for (Map.Entry<String, String> invalid : cases.entrySet()) {
       String message = error(app("wiki", invalid.getValue())).message();
       assertTrue(message.startsWith(invalid.getKey() + ": "), message);
@@ -177,7 +249,7 @@ class DeployFormsTest {
     deploy(compose("tool", privileged, 0));
     assertEquals(403, users.status(deployer, compose("tool", PLAIN, 1)));
     assertEquals(403, users.status(deployer, compose("shop", privileged, 0)));
-    assertEquals(403, users.status(deployer, app("wiki", "'env': {}, 'volumes': ['/etc:/e']")));
+    assertEquals(403, users.status(deployer, app("wiki", add("volumes", "/etc:/e"))));
     assertEquals(403, users.status(deployer, builtIn("core", Map.of())));
     assertEquals(403, users.status(deployer, withEmail("postgres")));
     assertEquals(200, users.status(deployer, builtIn("postgres", Map.of())));
