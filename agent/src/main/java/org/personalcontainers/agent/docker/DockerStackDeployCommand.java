@@ -57,9 +57,13 @@ final class DockerStackDeployCommand {
   private static final Pattern MISSING_NETWORK =
       Pattern.compile("network \"([^\"]+)\" is declared as external, but could not be found");
 
-  /** The only error that quotes a setting's full value, which can be a secret. */
+  /** The two errors that quote a setting's value, which can be a secret. */
   private static final Pattern INTERPOLATION_ERROR =
       Pattern.compile("(invalid interpolation format for [^:]*).*");
+
+  private static final Pattern TEMPLATE_ERROR = Pattern.compile(".*?expanding env \"([^=]*).*");
+  private static final String TEMPLATE_MESSAGE =
+      "swarm reads the value of environment variable $1 as a template, which is invalid; use a value without {{";
 
   private final CommandRunner runner;
   private final Path runDirectory;
@@ -155,7 +159,10 @@ final class DockerStackDeployCommand {
   static String extractError(String stderr) {
     String[] parts = stderr.strip().split("\\n\\s*\\n", -1);
     String last = parts[parts.length - 1].strip().replaceAll("\\s+", " ");
-    String redacted = INTERPOLATION_ERROR.matcher(last).replaceFirst("$1");
+    String redacted =
+        TEMPLATE_ERROR
+            .matcher(INTERPOLATION_ERROR.matcher(last).replaceFirst("$1"))
+            .replaceFirst(TEMPLATE_MESSAGE);
     return redacted.length() <= MAX_ERROR_LENGTH
         ? redacted
         : redacted.substring(0, MAX_ERROR_LENGTH - 1) + "…";

@@ -189,4 +189,16 @@ class DockerStackDeployCommandTest {
     assertEquals(300, error.length());
     assertTrue(error.endsWith("…"), error);
   }
+
+  @Test
+  void omitsEnvironmentValueFromTemplateError() {
+    String error =
+        DockerStackDeployCommand.extractError(
+            "failed to create service shop_web: Error response from daemon: rpc error: code ="
+                + " InvalidArgument desc = expanding env failed: expanding env \"TOKEN=hunter2{{x9\":"
+                + " template: expansion:1: function \"x9\" not defined");
+
+    assertTrue(error.contains("TOKEN"), error);
+    assertFalse(error.contains("hunter2") || error.contains("x9"), error);
+  }
 }

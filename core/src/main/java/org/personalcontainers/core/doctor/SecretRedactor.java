@@ -30,6 +30,8 @@ public final class SecretRedactor {
               "(?i)()\\bpc(?:-?[0-9a-z]{4}){7}\\b",
               "()\\$(?:2[abxy]|apr1)\\$[\\w$./]+",
               "(\\b(?:Bearer|Basic) )[\\w.+/=~-]{8,}",
+              // Swarm quotes an environment value that is not a valid template, and parts of it.
+              "(expanding env \\\\*\"[^=\\n]*=).*",
               "(://)[^\\s/\"]+(?=@)",
               // The path of a webhook or of an ntfy topic is a credential.
               "(\\bhttps?://[^\\s/\"]+/)[^\\s\"\\\\]+",

@@ -40,4 +40,13 @@ class SecretRedactorTest {
         "node pi2: invalid join key; removing /var/lib/docker/containers/" + "3f".repeat(32);
     assertEquals(line, redactor.redact(line));
   }
+
+  @Test
+  void removesFragmentsOfValueFromSwarmTemplateError() {
+    String line =
+        "error=\"expanding env \\\"A=one{{two\\\": function \\\"two\\\" not defined\"\nnext";
+
+    assertEquals(
+        "error=\"expanding env \\\"A=[redacted]\nnext", new SecretRedactor(List.of()).redact(line));
+  }
 }
