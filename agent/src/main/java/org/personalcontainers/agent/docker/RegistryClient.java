@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -320,6 +321,11 @@ final class RegistryClient {
     if (!"https".equals(uri.getScheme()) && !repository.getScheme().equals(uri.getScheme())) {
       throw new ProtocolException("the registry refers to a URL without HTTPS");
     }
+    if (!repository.getAuthority().equals(uri.getAuthority())
+        && isNodeLocal(uri)
+        && !isNodeLocal(repository)) {
+      throw new ProtocolException("the registry refers to a loopback or link-local address");
+    }
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
     if (connection instanceof HttpsURLConnection secure) {
       tls.ifPresent(secure::setSSLSocketFactory);
@@ -329,5 +335,11 @@ final class RegistryClient {
     connection.setRequestProperty("Accept", ACCEPT);
     credentials.ifPresent(value -> connection.setRequestProperty("Authorization", value));
     return connection;
+  }
+
+  private static boolean isNodeLocal(URI uri) throws UnknownHostException {
+    return Stream.of(InetAddress.getAllByName(uri.getHost()))
+        .anyMatch(
+            ip -> ip.isLoopbackAddress() || ip.isLinkLocalAddress() || ip.isAnyLocalAddress());
   }
 }

@@ -11,13 +11,17 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;
@@ -127,6 +131,44 @@ class RegistryClientTest {
     }
     for (String registry : List.of("docker.io", "192.0.2.1:5001")) {
       assertFalse(RegistryClient.isInsecure(new RegistryHost(registry), config), registry);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {307, 401})
+  void followsNoRedirectOrRealmFromRemoteRegistryToLoopback(int status) throws IOException {
+    Optional<InetAddress> address =
+        NetworkInterface.networkInterfaces()
+            .flatMap(NetworkInterface::inetAddresses)
+            .filter(ip -> ip instanceof Inet4Address)
+            .filter(ip -> !ip.isLoopbackAddress() && !ip.isLinkLocalAddress())
+            .findFirst();
+    Assumptions.assumeTrue(address.isPresent(), "the machine has no routable address");
+    HttpServer remote = HttpServer.create(new InetSocketAddress(address.orElseThrow(), 0), 0);
+    remote.createContext(
+        "/",
+        exchange -> {
+          String target = "http://" + host + "/mirror";
+          exchange.getResponseHeaders().add("Location", target);
+          exchange.getResponseHeaders().add("WWW-Authenticate", "Bearer realm=\"" + target + "\"");
+          respond(exchange, status, "");
+        });
+    remote.start();
+    try {
+      String registry =
+          address.orElseThrow().getHostAddress() + ":" + remote.getAddress().getPort();
+      var request =
+          new RegistryRequest.FindLatest(
+              new ImageReference(registry + "/blog:latest"), UpdatePolicy.PATCH, Optional.empty());
+
+      RegistryResponse response =
+          RegistryClient.withTimeout(
+              request, new RegistryClient(request, "http", Optional.empty())::latest);
+
+      assertInstanceOf(RegistryResponse.Failed.class, response);
+      assertEquals(List.of(), requests);
+    } finally {
+      remote.stop(0);
     }
   }
 }
