@@ -4,10 +4,10 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -49,7 +49,12 @@ public final class PasswordHasher {
           new ArrayBlockingQueue<>(MAX_WAITING),
           Thread.ofPlatform().name("password-hasher").daemon().factory());
 
-  private final Map<String, Integer> attempts = new HashMap<>();
+  /** For users with a password. They are few, and a flood must not reset their counters. */
+  private final SequencedMap<String, Integer> userAttempts = new LinkedHashMap<>();
+
+  /** For addresses and unknown users. */
+  private final SequencedMap<String, Integer> otherAttempts = new LinkedHashMap<>();
+
   private long window;
 
   /** A stored password. The salt and the hash are hexadecimal. */
@@ -78,22 +83,31 @@ public final class PasswordHasher {
   /** Returns whether the password matches. Throws 429 after too many attempts. */
   boolean verify(UserName user, String origin, String password, Optional<Hash> stored)
       throws InterruptedException {
-    countAttempt("address " + origin);
-    countAttempt("user " + user);
+    countAttempt(user, origin, stored.isPresent());
     Hash expected = stored.orElse(NO_PASSWORD);
     return MessageDigest.isEqual(
         HexFormat.of().parseHex(derive(password, expected.salt(), expected.iterations())),
         HexFormat.of().parseHex(expected.hash()));
   }
 
-  private synchronized void countAttempt(String source) {
+  /** Counts an IPv6 client by its /64, which is the first four groups of its address. */
+  synchronized void countAttempt(UserName user, String origin, boolean hasPassword) {
     long current = clock.millis() / WINDOW.toMillis();
     if (current != window) {
       window = current;
-      attempts.clear();
+      userAttempts.clear();
+      otherAttempts.clear();
     }
-    if (attempts.size() >= MAX_COUNTERS || attempts.merge(source, 1, Integer::sum) > MAX_ATTEMPTS) {
+    count(otherAttempts, "address " + origin.replaceFirst("^((?:\\w+:){4}).*", "$1"));
+    count(hasPassword ? userAttempts : otherAttempts, "user " + user);
+  }
+
+  private static void count(SequencedMap<String, Integer> attempts, String source) {
+    if (attempts.merge(source, 1, Integer::sum) > MAX_ATTEMPTS) {
       throw tooManyAttempts();
+    }
+    if (attempts.size() > MAX_COUNTERS) {
+      attempts.pollFirstEntry();
     }
   }
 
