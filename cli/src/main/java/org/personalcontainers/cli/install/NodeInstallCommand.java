@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliCommand;
@@ -102,13 +103,14 @@ public final class NodeInstallCommand implements CliCommand {
         .addOption(value("PORT", "SSH port", "-p", PORT))
         .addOption(value("FILE", "SSH private key", "-i", IDENTITY))
         .addOption(repeatable("KEY=VALUE", "Option for ssh, such as ProxyJump=HOST", SSH_OPTION))
-        .addOption(flag("Read the sudo password from standard input", PASSWORD_STDIN))
+        .addOption(flag("Read one sudo password for all hosts from standard input", PASSWORD_STDIN))
         .addOption(flag("Print cloud-init user-data instead of using SSH", CLOUD_INIT))
         .addOption(
             repeatable(
                 "HOST",
                 "With --cloud-init: a node of the new cluster (default: only the machine itself)",
                 MANAGER))
+        .addOption(flag("Copy a join key found on one host without asking", "-y", CliOptions.YES))
         .addOption(CliOptions.dryRun())
         .addOption(OutputFormat.option())
         .addOption(EndpointResolver.option());
@@ -184,6 +186,8 @@ public final class NodeInstallCommand implements CliCommand {
         option(args, NEW_CLUSTER, ClusterName::new),
         args.hasMatchedOption(NEW_CLUSTER) || args.hasMatchedOption("--context"),
         args.hasMatchedOption(CliOptions.DRY_RUN),
+        question ->
+            ConfirmationPrompt.confirm(question, args, console) == ConfirmationPrompt.Choice.YES,
         OutputFormat.of(args));
   }
 

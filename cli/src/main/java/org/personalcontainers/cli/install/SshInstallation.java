@@ -46,13 +46,14 @@ final class SshInstallation implements AutoCloseable {
   private final ProgressDisplay display;
   private final List<Target> targets;
   private final List<String> nextCommands = new ArrayList<>();
-  private Optional<String> sudoPassword;
+  private Optional<String> typedPassword = Optional.empty();
   private boolean skipped;
 
   /**
    * The options of the command.
    *
    * @param namesCluster whether --new-cluster or --context was given
+   * @param confirm asks the user a question
    */
   record Settings(
       List<String> hosts,
@@ -63,6 +64,7 @@ final class SshInstallation implements AutoCloseable {
       Optional<ClusterName> newCluster,
       boolean namesCluster,
       boolean dryRun,
+      Predicate<String> confirm,
       OutputFormat format) {}
 
   /** One host and its progress. */
@@ -112,7 +114,6 @@ final class SshInstallation implements AutoCloseable {
     this.settings = settings;
     this.console = console;
     this.display = new ProgressDisplay(console, settings.format());
-    this.sudoPassword = settings.sudoPassword();
     this.targets = settings.hosts().stream().map(Target::new).toList();
   }
 
@@ -142,19 +143,35 @@ final class SshInstallation implements AutoCloseable {
     }
     try {
       target.host.useSudoPassword(
-          sudoPassword.orElseThrow(
-              () ->
-                  CliException.failed(
-                      "sudo requires a password\nRun the command in a terminal, or use "
-                          + NodeInstallCommand.PASSWORD_STDIN)));
+          settings
+              .sudoPassword()
+              .orElseThrow(
+                  () ->
+                      CliException.failed(
+                          "sudo requires a password\nRun the command in a terminal, or use "
+                              + NodeInstallCommand.PASSWORD_STDIN)));
     } catch (CliException e) {
       if (!console.isTerminal()) {
         throw e;
       }
-      String password = PasswordPrompt.read("sudo password for " + target.label + ": ", console);
+      String password = promptForPassword(target);
       target.host.useSudoPassword(password);
-      sudoPassword = Optional.of(password);
+      typedPassword = Optional.of(password);
     }
+  }
+
+  /** A host can record what it receives, so it gets another host's password only on request. */
+  private String promptForPassword(Target target) {
+    String prompt = "sudo password for " + target.label;
+    if (typedPassword.isEmpty()) {
+      return PasswordPrompt.read(prompt + ": ", console);
+    }
+    String typed =
+        console
+            .environment()
+            .readHidden(prompt + " (leave empty to send the previous one): ")
+            .orElseThrow(() -> CliException.invalidInput("no password entered"));
+    return typed.isEmpty() ? typedPassword.get() : typed;
   }
 
   private void requireUnique(Target target) {
@@ -211,6 +228,7 @@ final class SshInstallation implements AutoCloseable {
             .flatMap(target -> target.facts().joinFile().stream())
             .filter(file -> settings.newCluster().orElse(file.cluster()).equals(file.cluster()))
             .findFirst();
+    found.filter(_ -> !settings.dryRun()).ifPresent(this::confirmKeyCopy);
     JoinFile file = found.map(this::withCurrentAddresses).orElseGet(this::newJoinFile);
     String text = InstallFiles.joinFile(file.cluster(), file.key().reveal(), file.managers());
     print("Cluster:  " + file.cluster() + " (new)");
@@ -223,6 +241,19 @@ final class SshInstallation implements AutoCloseable {
         .findFirst()
         .ifPresent(
             target -> nextCommands.add(target.host.loginCommand() + " -t pcctl cluster bootstrap"));
+  }
+
+  /** The host that supplies the key can impersonate the cluster to the hosts that get it. */
+  private void confirmKeyCopy(JoinFile file) {
+    Predicate<Target> hasKey =
+        target -> target.facts().joinFile().map(JoinFile::key).equals(Optional.of(file.key()));
+    String source = active().stream().filter(hasKey).findFirst().orElseThrow().label;
+    String question = source + " already has a join key. Copy it to the other hosts?";
+    if (!active().stream().allMatch(hasKey) && !settings.confirm().test(question)) {
+      throw CliException.failed(
+          "the join key of %s was not accepted\n".formatted(source)
+              + "To get a new key, run on it: sudo rm /etc/personal-containers/join.yml");
+    }
   }
 
   private JoinFile withCurrentAddresses(JoinFile file) {

@@ -3,19 +3,26 @@ package org.personalcontainers.cli.install;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.cli.CliResult;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
@@ -37,6 +44,10 @@ final class SshInstallationTest {
   private final Map<String, FakeHost> hosts = Map.of("pi1", pi1, "pi2", pi2);
   private final List<ClusterStatus.Node> clusterNodes = new ArrayList<>();
 
+  private boolean isConfirmed;
+  private CliEnvironment environment =
+      new CliResult.FakeEnvironment(Map.of(), CliEnvironment.OutputKind.PIPE);
+
   /** A machine that has the packages. */
   private final class FakeHost implements RemoteShell {
     final String name;
@@ -44,6 +55,8 @@ final class SshInstallationTest {
     String membership = "";
     String joinFile = "";
     boolean reachable = true;
+    String user = "root";
+    final Set<String> receivedPasswords = new HashSet<>();
 
     FakeHost(String name, String address) {
       this.name = name;
@@ -55,7 +68,13 @@ final class SshInstallationTest {
       if (!reachable) {
         throw CliException.unreachable("ssh: no route to host");
       }
-      String output = "user: root\ndirectory: /tmp/x";
+      if (command.equals(List.of("sudo", "-n", "true"))) {
+        return new Output(1, List.of(), "");
+      }
+      if (command.contains("-S")) {
+        receivedPasswords.add(new String(input, UTF_8).lines().findFirst().orElse(""));
+      }
+      String output = "user: " + user + "\ndirectory: /tmp/x";
       if (command.contains("check")) {
         output =
             "name: %s\naddress: %s\n%s\n%s"
@@ -113,6 +132,64 @@ final class SshInstallationTest {
   }
 
   @Test
+  void copiesJoinKeyOfOneHostOnlyAfterConfirmation() {
+    install(Optional.empty(), "pi1");
+
+    assertThrows(CliException.class, () -> install(Optional.empty(), "pi1", "pi2"));
+    assertEquals("", pi2.joinFile);
+
+    isConfirmed = true;
+    install(Optional.empty(), "pi1", "pi2");
+    assertEquals(pi1.joinFile, pi2.joinFile);
+  }
+
+  /** A terminal on which the user types these lines at hidden prompts. */
+  private record Terminal(Iterator<String> typed) implements CliEnvironment {
+    @Override
+    public Optional<String> variable(String name) {
+      return Optional.empty();
+    }
+
+    @Override
+    public OutputKind outputKind() {
+      return OutputKind.TERMINAL;
+    }
+
+    @Override
+    public OptionalInt terminalHeight() {
+      return OptionalInt.empty();
+    }
+
+    @Override
+    public boolean isInputTerminal() {
+      return true;
+    }
+
+    @Override
+    public int timeoutFactor() {
+      return 1;
+    }
+
+    @Override
+    public Optional<String> readHidden(String prompt) {
+      return Optional.of(typed.next());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"second, second", "'', first"})
+  void sendsSudoPasswordToAnotherHostOnlyOnRequest(String typed, String expected) {
+    pi1.user = "pi";
+    pi2.user = "pi";
+    environment = new Terminal(List.of("first", typed).iterator());
+
+    install(Optional.empty(), "pi1", "pi2");
+
+    assertEquals(Set.of("first"), pi1.receivedPasswords);
+    assertEquals(Set.of(expected), pi2.receivedPasswords);
+  }
+
+  @Test
   void failsMemberThatWasRemoved() {
     pi1.membership = "cluster: home\nid: c1\nmanager: running";
     pi2.membership = "cluster: home\nid: c1";
@@ -150,7 +227,7 @@ final class SshInstallationTest {
             InputStream.nullInputStream(),
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8),
-            new CliResult.FakeEnvironment(Map.of(), CliEnvironment.OutputKind.PIPE));
+            environment);
     SshInstallation.Settings settings =
         new SshInstallation.Settings(
             List.of(names),
@@ -161,6 +238,7 @@ final class SshInstallationTest {
             newCluster,
             newCluster.isPresent(),
             false,
+            _ -> isConfirmed,
             OutputFormat.TABLE);
     try (SshInstallation installation = new SshInstallation(settings, console)) {
       ExitCode code = installation.run(Optional::empty);
