@@ -19,6 +19,8 @@ x-settings:
     when: DOMAIN
     question: Portainer admin password, or empty to disable Portainer
   PORTAINER_VERSION: {default: 2.45.0}
+  # Set it to off if the network between the nodes blocks the IP protocol ESP.
+  PORTAINER_ENCRYPTION: {default: if-supported}
 services:
   traefik:
     image: traefik:${TRAEFIK_VERSION}
@@ -137,7 +139,8 @@ services:
         limits: {memory: 128M}
 networks:
   proxy_traefik: {external: true}
-  portainer: {driver: overlay}
+  # VXLAN has no authentication, so without encryption a machine on the LAN could reach the agents.
+  portainer: {driver: overlay, driver_opts: {encrypted: "${PORTAINER_ENCRYPTION}"}}
 volumes:
   portainer: {}
 secrets:

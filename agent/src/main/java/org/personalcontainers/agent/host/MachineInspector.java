@@ -29,6 +29,8 @@ final class MachineInspector {
   private static final HostPath CONTAINERD = new HostPath("/var/lib/containerd");
 
   private static final List<String> MODULES = List.of("fuse", "macvlan", "nf_tables", "vxlan");
+  private static final List<String> IPSEC_MODULES =
+      List.of("esp4", "xfrm_user", "xt_policy", "xt_bpf");
   private static final Pattern MEMORY = Pattern.compile("MemTotal:\\s+([0-9]+) kB");
   private static final String TIMESYNC = "/run/systemd/timesync";
 
@@ -36,6 +38,7 @@ final class MachineInspector {
   private final MacvlanParentInterfaces interfaces;
   private volatile boolean hasAllModules;
   private volatile boolean hasIpvs;
+  private volatile Optional<Boolean> hasIpsec = Optional.empty();
 
   MachineInspector(NodeFileSystem files, MacvlanParentInterfaces interfaces) {
     this.files = files;
@@ -59,7 +62,8 @@ final class MachineInspector {
         HostAddresses.list(),
         interfaces.names(),
         ResolvConf.nameServers(files),
-        ipvs());
+        ipvs(),
+        Optional.of(ipsec()));
   }
 
   private long memory() throws IOException {
@@ -112,6 +116,15 @@ final class MachineInspector {
     Optional<Boolean> found = hasIpvs ? Optional.of(true) : new KernelModules(files).hasIpvs();
     hasIpvs = found.orElse(false);
     return found;
+  }
+
+  /** Reads the module lists only once, because they are large. */
+  private boolean ipsec() throws IOException {
+    if (hasIpsec.isEmpty()) {
+      Fact<SortedSet<String>> missing = new KernelModules(files).missing(IPSEC_MODULES);
+      hasIpsec = Optional.of(missing.ifKnown().filter(SortedSet::isEmpty).isPresent());
+    }
+    return hasIpsec.orElseThrow();
   }
 
   private Fact<ClockSync> clock() {

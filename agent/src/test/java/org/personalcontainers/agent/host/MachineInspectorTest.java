@@ -113,6 +113,16 @@ class MachineInspectorTest {
   }
 
   @Test
+  void reportsIpsecOnlyIfAllItsModulesAreAvailable() throws IOException {
+    assertEquals(Optional.of(false), inspect().ipsec(), "the list of modules is missing");
+    String others = "a/xfrm_user.ko.xz:\na/xt_policy.ko.xz:\na/xt_bpf.ko.xz:\n";
+    write(MODULES + "modules.dep", others);
+    assertEquals(Optional.of(false), inspect().ipsec());
+    write(MODULES + "modules.dep", others + "a/esp4.ko.xz:\n");
+    assertEquals(Optional.of(true), inspect().ipsec());
+  }
+
+  @Test
   void findsIpvsInKernelWithoutModules() throws IOException {
     write("proc/net/ip_vs", "IP Virtual Server version 1.2.1 (size=4096)\n");
     assertEquals(Optional.of(true), inspect().ipvs());

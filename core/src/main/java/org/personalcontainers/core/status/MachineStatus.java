@@ -22,6 +22,7 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param nameServers the configured DNS servers; empty if they cannot be determined
  * @param ipvs whether the kernel has IPVS, possibly as a module that is not loaded yet; empty if
  *     unknown
+ * @param ipsec whether the kernel is known to support encrypted overlay networks
  */
 public record MachineStatus(
     long memory,
@@ -33,7 +34,8 @@ public record MachineStatus(
     SortedMap<IpAddress, String> addresses,
     Optional<SortedSet<String>> interfaces,
     Optional<SortedSet<IpAddress>> nameServers,
-    Optional<Boolean> ipvs) {
+    Optional<Boolean> ipvs,
+    Optional<Boolean> ipsec) {
   public MachineStatus {
     missingModules = missingModules.map(SortedCopies::copy);
     disks = SortedCopies.copy(disks);

@@ -76,7 +76,8 @@ class HostChecksTest {
             new TreeMap<>(),
             Optional.empty(),
             Optional.empty(),
-            Optional.of(tuned));
+            Optional.of(tuned),
+            Optional.empty());
     NodeStatus node = status.machine(Fact.known(machine)).build();
     HostFacts facts =
         new HostFacts(

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackRequest;
@@ -27,6 +28,7 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.IpvsFallback;
+import org.personalcontainers.core.compose.yaml.NetworkEncryption;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -112,7 +114,10 @@ public record DeployRequestParser(
           throw ApiException.invalidStack(problems);
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
         new FixedAddressCheck(spec, placement.input()).validate(request.text(), file);
-        IpvsFallback.Result routed = withIpvsFallback(file);
+        List<String> unencrypted = new ArrayList<>();
+        List<NodeName> withoutIpsec = nodesWhere(MachineStatus::ipsec, Optional.of(false));
+        IpvsFallback.Result routed =
+            withIpvsFallback(NetworkEncryption.resolve(file, withoutIpsec, unencrypted::add));
         RenderedServices services = new RenderedServices(routed.file());
         for (ServiceName service : file.services().keySet()) {
           if (!new RenderedServices(file).hasHostPort(service)) {
@@ -134,6 +139,7 @@ public record DeployRequestParser(
                 largeFiles),
             Stream.of(
                     warnings(request, warnings),
+                    unencrypted,
                     routed.warnings(),
                     placed.warnings(),
                     passwords.warnings())
@@ -153,21 +159,8 @@ public record DeployRequestParser(
    * node is known to have IPVS, so that an unreachable node does not change its services.
    */
   private IpvsFallback.Result withIpvsFallback(ComposeFile file) {
-    PlanningInput input = placement.input();
-    List<NodeName> lacking = new ArrayList<>();
-    List<NodeName> unknown = new ArrayList<>();
-    for (NodeName node : input.spec().nodes().keySet()) {
-      Optional<Boolean> ipvs =
-          input
-              .status(node)
-              .flatMap(status -> status.machine().ifKnown())
-              .flatMap(MachineStatus::ipvs);
-      if (ipvs.isEmpty()) {
-        unknown.add(node);
-      } else if (!ipvs.get()) {
-        lacking.add(node);
-      }
-    }
+    List<NodeName> lacking = nodesWhere(MachineStatus::ipvs, Optional.of(false));
+    List<NodeName> unknown = nodesWhere(MachineStatus::ipvs, Optional.empty());
     if (!lacking.isEmpty()) {
       return IpvsFallback.apply(file, "IPVS is missing on " + NameListFormatter.format(lacking));
     }
@@ -176,6 +169,21 @@ public record DeployRequestParser(
         ? IpvsFallback.apply(
             file, "IPVS may still be missing on " + NameListFormatter.format(unknown))
         : new IpvsFallback.Result(file, List.of());
+  }
+
+  /** Returns the nodes for which a kernel feature has the given value; empty means unknown. */
+  private List<NodeName> nodesWhere(
+      Function<MachineStatus, Optional<Boolean>> feature, Optional<Boolean> value) {
+    PlanningInput input = placement.input();
+    return input.spec().nodes().keySet().stream()
+        .filter(
+            node ->
+                input
+                    .status(node)
+                    .flatMap(status -> status.machine().ifKnown())
+                    .flatMap(feature)
+                    .equals(value))
+        .toList();
   }
 
   /**

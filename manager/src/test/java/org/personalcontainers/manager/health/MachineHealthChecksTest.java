@@ -96,6 +96,7 @@ class MachineHealthChecksTest {
             new TreeMap<>(),
             Optional.empty(),
             Optional.of(new TreeSet<>(Stream.of(dns).map(IpAddress::new).toList())),
+            Optional.empty(),
             Optional.empty());
     inputs.status(node, status -> status.toBuilder().machine(Fact.known(machine)).build());
   }

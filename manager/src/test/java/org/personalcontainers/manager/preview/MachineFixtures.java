@@ -16,13 +16,14 @@ public final class MachineFixtures {
 
   public static MachineStatus machine(
       SortedMap<IpAddress, String> addresses, Optional<SortedSet<String>> interfaces) {
-    return machine(addresses, interfaces, Optional.empty());
+    return machine(addresses, interfaces, Optional.empty(), Optional.empty());
   }
 
   private static MachineStatus machine(
       SortedMap<IpAddress, String> addresses,
       Optional<SortedSet<String>> interfaces,
-      Optional<Boolean> ipvs) {
+      Optional<Boolean> ipvs,
+      Optional<Boolean> ipsec) {
     return new MachineStatus(
         1024,
         Fact.unknown("not observed"),
@@ -33,11 +34,16 @@ public final class MachineFixtures {
         addresses,
         interfaces,
         Optional.empty(),
-        ipvs);
+        ipvs,
+        ipsec);
   }
 
   public static MachineStatus withIpvs(Optional<Boolean> ipvs) {
-    return machine(new TreeMap<>(), Optional.empty(), ipvs);
+    return machine(new TreeMap<>(), Optional.empty(), ipvs, Optional.empty());
+  }
+
+  public static MachineStatus withIpsec(boolean ipsec) {
+    return machine(new TreeMap<>(), Optional.empty(), Optional.of(true), Optional.of(ipsec));
   }
 
   /** Returns the node status with the given machine status. */

@@ -56,7 +56,7 @@ final class StackNetworks {
     return network.child("external").filter(external -> !external.hasText("false")).isPresent();
   }
 
-  private static SortedSet<ResourceName> used(ComposeFile file) {
+  static SortedSet<ResourceName> used(ComposeFile file) {
     SortedSet<ResourceName> used = new TreeSet<>();
     for (ComposeService service : file.services().values()) {
       used.addAll(used(service));
@@ -73,7 +73,7 @@ final class StackNetworks {
     return used;
   }
 
-  private static YamlNode.Mapping network(ComposeFile file, ResourceName key) {
+  static YamlNode.Mapping network(ComposeFile file, ResourceName key) {
     return YamlTreeEdits.child(file.document(), "networks")
         .flatMap(networks -> YamlTreeEdits.child(networks, key.value()))
         .orElseGet(() -> YamlTreeEdits.empty(file.document().position()));

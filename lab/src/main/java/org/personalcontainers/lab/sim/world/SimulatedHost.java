@@ -71,6 +71,7 @@ final class SimulatedHost implements HostSystem {
         SortedCopies.copy(Map.of(address, "eth0")),
         Optional.of(SortedCopies.copy(List.of("eth0"))),
         Optional.empty(),
+        Optional.of(true),
         Optional.of(true));
   }
 
