@@ -73,6 +73,7 @@ diagnostics:
   - drill health
 
 security:
+  - DeployerOnNodesTest
   - HostSecurityOnNodesTest
   - OpenApiOnNodeTest
   - UsersOnNodesTest

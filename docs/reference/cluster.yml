@@ -265,7 +265,7 @@ ingress:
   ui: internal
 
 # Notifications about the findings of `pcctl cluster status`. See docs/guides/alerts.md.
-# Deployers can read this file, so write secret:NAME for credentials, and for URLs that are
+# This file is not encrypted, so write secret:NAME for credentials, and for URLs that are
 # credentials. To create the secret, run: pcctl secret set NAME
 # Type: mapping. Default: none; nothing is sent.
 alerts:

@@ -213,9 +213,13 @@ test("sets a password, creates a token, and changes and removes a user", async (
   await press(page, "Set password");
   await expect(page.getByText("Changed the password of admin.")).toBeVisible();
   await button(page, "Create a token").click();
+  await dialog(page).getByLabel("Name", { exact: true }).fill("pipeline");
+  await dialog(page).getByRole("combobox").selectOption("deployer");
+  await dialog(page).getByLabel("Stacks", { exact: true }).fill("shop blog");
   await press(page, "Create");
   await expect(dialog(page)).toContainText(/pcctl_[0-9a-f]{64}/);
   await press(page, "Close");
+  await expect(page.getByRole("row", { name: /pipeline/ })).toContainText("shop, blog");
   await button(page, "Login link: otto").click();
   await press(page, "Create");
   await expect(dialog(page)).toContainText("/login#code=");

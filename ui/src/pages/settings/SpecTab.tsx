@@ -4,7 +4,7 @@ import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, openAction, type Action } from "../../components/actions";
 import { Button, Card, Diff, Loaded, Table, Time } from "../../components/basics";
 import { specChange } from "../../components/plans";
-import { Editor, useDraft, whenApplied, YamlForm } from "../../components/YamlForm";
+import { useDraft, whenApplied, YamlForm } from "../../components/YamlForm";
 import { pcctl, printable } from "../../format";
 
 function SpecForm({ spec }: { spec: Schemas["SpecRevision"] }) {
@@ -34,9 +34,7 @@ function SpecCard() {
   return (
     <Card title={spec.value ? `Revision ${spec.value.revision}` : "Current revision"}>
       <Loaded query={spec}>
-        {(value) =>
-          hasRole("admin") ? <SpecForm spec={value} /> : <Editor name="cluster.yml" text={value.yaml} />
-        }
+        {(value) => <SpecForm spec={value} />}
       </Loaded>
     </Card>
   );
@@ -63,7 +61,7 @@ export function SpecTab() {
   const current = status.value!.revision;
   return (
     <>
-      {hasRole("deployer") && <SpecCard />}
+      {hasRole("admin") && <SpecCard />}
       <Card title="History">
         <Loaded query={history}>
           {({ revisions }) => (
@@ -88,7 +86,7 @@ export function SpecTab() {
                         Roll back
                       </ActionButton>
                     )}
-                    {hasRole("deployer") && (
+                    {hasRole("admin") && (
                       <Button
                         aria-label={`Changes in revision ${revision}`}
                         onClick={() => openAction(showChanges(revision))}

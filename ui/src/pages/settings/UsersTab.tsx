@@ -13,7 +13,7 @@ const roleField = (initial?: Role): Field => ({
   label: "Role",
   options: optionsOf(ROLES.filter(hasRole)),
   initial,
-  hint: "A viewer reads the status. A deployer also changes stacks and reads logs. An admin can do everything.",
+  hint: "A viewer reads the status. A deployer also manages their own stacks and secrets. An admin can do everything.",
 });
 
 const addUser = (): Action => ({
@@ -91,18 +91,23 @@ const removeUser = (name: string): Action => ({
     api.DELETE("/v1/users/{user}", { params: { path: { user: name } } }).then(() => `Removed ${name}.`),
 });
 
+const words = (text = "") => text.split(/[\s,]+/).filter(Boolean);
+
 const createToken = (): Action => ({
   title: "Create a token",
   confirm: "Create",
   fields: [
+    { name: "name", label: "Name", hint: "It says what the token is for." },
     roleField(),
+    { name: "stacks", label: "Stacks", hint: "Limits a deployer token to these stacks. Separate them with spaces." },
     { name: "days", label: "Lifetime in days", type: "number", initial: "90", required: true },
   ],
-  command: ({ role, days }) =>
-    pcctl("token create --user", user.value?.name, "--role", role, "--expires", `${days}d`),
-  async run({ role, days }) {
+  command: ({ name, role, stacks, days }) =>
+    pcctl("token create --user", user.value?.name, name && "--name", name, "--role", role,
+      ...words(stacks).flatMap((stack) => ["--stack", stack]), "--expires", `${days}d`),
+  async run({ name, role, stacks, days }) {
     const { secret } = await data(
-      api.POST("/v1/tokens", { body: { role: role as Role, ttlSeconds: Number(days) * 86400 } }),
+      api.POST("/v1/tokens", { body: { name: name || undefined, role: role as Role, stacks: words(stacks), ttlSeconds: Number(days) * 86400 } }),
     );
     return (
       <>
@@ -193,8 +198,10 @@ export function UsersTab() {
               rows={value.tokens}
               columns={{
                 ID: ({ id }) => <code>{id}</code>,
+                Name: ({ name }) => name ?? "–",
                 User: (token) => token.user,
                 Role: ({ role }) => <Tag>{role}</Tag>,
+                Stacks: ({ stacks }) => stacks.join(", ") || "any",
                 Kind: ({ kind }) => (kind === "api" ? "API token" : kind),
                 Expires: ({ expiresAt }) => <Time value={expiresAt} />,
                 Actions: (token) => (

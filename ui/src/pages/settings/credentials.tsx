@@ -47,7 +47,7 @@ export function CertificatesTab() {
                 Expires: ({ issued }) => (issued ? <Time value={issued.expires} /> : "–"),
                 Actions: ({ name }) => (
                   <ActionButton
-                    needs="deployer"
+                    needs="admin"
                     aria-label={`Renew ${name}`}
                     disabled={!emailConfigured}
                     action={() => renew(name)}

@@ -1,9 +1,10 @@
-import { KeyRound, Lock, Play, RotateCw, SearchX, Square, Trash2 } from "lucide-preact";
+import { KeyRound, Lock, Play, RotateCw, SearchX, Square, Trash2, User } from "lucide-preact";
 import { lazy } from "preact-iso";
 import { api, data, hasRole, type Schemas } from "../../api/client";
 import { stacks } from "../../api/live";
+import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, type Action } from "../../components/actions";
-import { AppLinks, Empty, Page, State, Tabs } from "../../components/basics";
+import { AppLinks, Empty, Page, State, Tabs, Tag } from "../../components/basics";
 import { isApp } from "../../components/cluster";
 import { Passwords, stackChange } from "../../components/plans";
 import { pcctl } from "../../format";
@@ -80,7 +81,19 @@ function actionsOf(stack: string) {
   } satisfies Record<string, Action>;
 }
 
-function StackActions({ stack }: StackProps) {
+const changeOwner = (stack: string, initial?: string): Action => ({
+  title: `Change the owner of ${stack}`,
+  description: "A deployer can use only their own stacks. The owner gets the stack's data, passwords and secrets.",
+  confirm: "Change",
+  fields: [{ name: "owner", label: "User", initial, hint: "Leave it empty to give the stack to the admins." }],
+  command: ({ owner }) => pcctl("stack owner", stack, owner || "--none"),
+  run: ({ owner }) =>
+    api
+      .PUT("/v1/stacks/{stack}/owner", { params: { path: { stack } }, body: { owner: owner || undefined } })
+      .then(() => `${stack} belongs to ${owner || "the admins"}.`),
+});
+
+function StackActions({ stack, owner }: StackProps & { owner?: string }) {
   const actions = actionsOf(stack.name);
   if (stack.state === "unmanaged" || stack.state === "removing") return null;
   return (
@@ -104,6 +117,9 @@ function StackActions({ stack }: StackProps) {
           Passwords
         </ActionButton>
       )}
+      <ActionButton needs="admin" icon={User} action={() => changeOwner(stack.name, owner)}>
+        Owner
+      </ActionButton>
       <ActionButton needs="deployer" icon={Trash2} action={() => actions.remove}>
         Remove
       </ActionButton>
@@ -114,6 +130,7 @@ function StackActions({ stack }: StackProps) {
 export function StackPage({ name, tab }: { name: string; tab?: string }) {
   const stack = stacks.value!.stacks.find((candidate) => candidate.name === name);
   const { id, Content, role } = TABS.find((candidate) => candidate.id === tab) ?? TABS[0];
+  const owner = useQuery(() => data(api.GET("/v1/stack-owners")), refresh.onEvent).value?.owners[name];
   if (!stack) {
     return (
       <Page title={name} parent={["Stacks and apps", "/stacks"]}>
@@ -125,9 +142,9 @@ export function StackPage({ name, tab }: { name: string; tab?: string }) {
     <Page
       title={name}
       parent={["Stacks and apps", "/stacks"]}
-      badges={<State value={stack.state} />}
+      badges={<><State value={stack.state} />{owner && <Tag>owner: {owner}</Tag>}</>}
       subtitle={<AppLinks urls={stack.urls} />}
-      actions={<StackActions stack={stack} />}
+      actions={<StackActions stack={stack} owner={owner} />}
     >
       <Tabs
         base={`/stacks/${encodeURIComponent(name)}`}

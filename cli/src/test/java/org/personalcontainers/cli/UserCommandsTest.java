@@ -142,6 +142,25 @@ final class UserCommandsTest {
   }
 
   @Test
+  void listsNameAndStacksOfToken() {
+    succeed("token create --user ci --name github --stack shop --stack wiki");
+
+    String row = succeed("token ls").lines().toList().getLast();
+
+    assertTrue(row.matches("\\w+ +github +ci +deployer +shop,wiki .*"), row);
+  }
+
+  @Test
+  void setsListsAndRemovesOwnerOfStack() {
+    succeed("stack owner wiki ci --dry-run");
+    succeed("stack owner shop ci");
+    assertEquals("STACK  OWNER\nshop   ci\n", succeed("stack owner"));
+
+    succeed("stack owner shop --none");
+    assertEquals("STACK  OWNER\n", succeed("stack owner"));
+  }
+
+  @Test
   void tokenIsNotSentToAnotherCluster() throws IOException {
     Map<String, String> variables = createToken();
     try (BoundedHttpServer impostor =

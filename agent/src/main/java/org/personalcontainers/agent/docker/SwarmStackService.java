@@ -7,12 +7,16 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
@@ -73,7 +77,17 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
             .map(SwarmStackService::nonNegative),
         time(service.at("/UpdateStatus/StartedAt")),
         Optional.empty(),
-        LocalDataPlacement.pinnedTo(spec));
+        LocalDataPlacement.pinnedTo(spec),
+        ingressNames(spec));
+  }
+
+  private static Optional<SortedSet<String>> ingressNames(JsonNode spec) {
+    Map<String, String> labels = new TreeMap<>();
+    spec.path("Labels").forEachEntry((name, value) -> labels.put(name, value.asText()));
+    return labels.containsKey(ServiceHashLabel.NAME)
+        ? Optional.empty()
+        : Optional.of(TraefikLabels.names(spec.path("Name").asText(), labels))
+            .filter(names -> !names.isEmpty());
   }
 
   static Optional<Instant> time(JsonNode text) {

@@ -28,6 +28,7 @@ public final class StackCommands implements CommandGroup {
         new StackPsCommand(StackKind.STACK),
         new StackShowCommand(StackKind.STACK),
         new StackPasswordCommand(),
+        new StackOwnerCommand(),
         new StackHistoryCommand(StackKind.STACK),
         new StackLogsCommand(),
         ExecCommand.forStacks(),

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;
@@ -20,12 +22,15 @@ import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl token create}. */
 final class TokenCreateCommand implements CliCommand {
   private static final String USER = "--user";
+  private static final String NAME = "--name";
+  private static final String STACK = "--stack";
   private static final String EXPIRES = "--expires";
 
   @Override
@@ -45,11 +50,15 @@ final class TokenCreateCommand implements CliCommand {
             "pcctl token create [OPTIONS]",
             List.of(
                 "The token is shown only once. It never has more rights than its user.",
+                "With --stack, it can deploy and inspect only these stacks. Its user must own them, or their names must be unused. It still reads what a viewer reads.",
                 "pcctl uses a token if PCCTL_TOKEN, PCCTL_URL and PCCTL_CA are set. This command"
                     + " prints their values."),
             List.of(
-                "pcctl token create --role viewer", "pcctl token create --user ci --expires 365d"))
+                "pcctl token create --role viewer",
+                "pcctl token create --user ci --name github --stack shop --expires 365d"))
         .addOption(CliOptions.value("NAME", "User that owns the token (default: you)", USER))
+        .addOption(CliOptions.value("TEXT", "Name that says what the token is for", NAME))
+        .addOption(CliOptions.repeatable("STACK", "Limit the token to this stack", STACK))
         .addOption(UserOptions.roleOption("Role of the token (default: that of its user)"))
         .addOption(
             CliOptions.value("DURATION", "Lifetime, such as 12h or 30d (default: 90d)", EXPIRES))
@@ -63,7 +72,10 @@ final class TokenCreateCommand implements CliCommand {
         new TokenList.CreateRequest(
             UserOptions.value(args, USER).map(UserOptions::parseName),
             UserOptions.role(args),
-            UserOptions.value(args, EXPIRES).map(HumanDurations::parse).map(Duration::toSeconds));
+            UserOptions.value(args, EXPIRES).map(HumanDurations::parse).map(Duration::toSeconds),
+            UserOptions.value(args, NAME),
+            Optional.<String[]>ofNullable(args.matchedOptionValue(STACK, null))
+                .map(names -> Stream.of(names).map(StackName::new).toList()));
     try (ApiClient client = new EndpointResolver(console).manager(args)) {
       TokenList.Created created =
           UserOptions.send(client, ApiEndpoints.CREATE_TOKEN.call(request), args);
@@ -73,8 +85,10 @@ final class TokenCreateCommand implements CliCommand {
           new TextTable(
               List.of(
                   List.of("id", dryRun ? "would be created" : token.id()),
+                  List.of("name", token.name().orElse("-")),
                   List.of("user", token.user().value()),
                   List.of("role", token.role().label()),
+                  List.of("stacks", TokenListCommand.stacks(token)),
                   List.of(
                       "expires", token.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString())));
       new ResponseOutput<>(JsonCodec.of(TokenList.Created.class), created, List.of(table))

@@ -32,7 +32,7 @@ final class UserAddCommand implements CliCommand {
             this,
             "pcctl user add NAME --role ROLE [OPTIONS]",
             List.of(
-                "A viewer can read the state of the cluster. A deployer can also manage stacks and"
+                "A viewer can read the state of the cluster. A deployer can also manage their own stacks and"
                     + " secrets. An admin can do everything.",
                 "",
                 "The enrollment code for pcctl context add can be used once and expires after one"

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The options and steps that the user and token commands share. */
-final class UserOptions {
+public final class UserOptions {
   private static final String ROLE = "--role";
   private static final String METRICS = "--metrics";
 
@@ -67,7 +67,7 @@ final class UserOptions {
     return parseName(args.matchedPositionalValue(0, ""));
   }
 
-  static UserName parseName(String text) {
+  public static UserName parseName(String text) {
     try {
       return new UserName(text);
     } catch (IllegalArgumentException invalid) {

@@ -49,7 +49,7 @@ import org.personalcontainers.core.health.HealthReport;
 /**
  * The catalogue of the manager's API. The manager binds a handler to each constant, pcctl calls
  * through them, and docs/reference/openapi.json is generated from them. Reads that can reveal a
- * secret require a deployer.
+ * secret require an admin, or a deployer who owns the stack.
  */
 public final class ApiEndpoints {
   public static final ApiEndpoint<NoBody, Object> GET_OPENAPI =
@@ -305,7 +305,7 @@ public final class ApiEndpoints {
               "GET",
               "/v1/spec",
               "Get cluster.yml as it was written, including comments and stack settings")
-          .role(DEPLOYER)
+          .role(ADMIN)
           .returns(SpecRevision.class);
   public static final ApiEndpoint<SpecRevision, ApplySpecResult> APPLY_SPEC =
       declare(
@@ -332,7 +332,7 @@ public final class ApiEndpoints {
           .returns(RevisionList.class);
   public static final ApiEndpoint<NoBody, RevisionList.Revision> GET_REVISION =
       declare("GET", "/v1/history/{revision}", "Get one revision in full")
-          .role(DEPLOYER)
+          .role(ADMIN)
           .parameters(REVISION)
           .returns(RevisionList.Revision.class);
   public static final ApiEndpoint<RevisionList.RollbackTarget, ApplySpecResult> ROLLBACK_SPEC =
@@ -469,6 +469,25 @@ public final class ApiEndpoints {
           .parameters(STACK)
           .idempotent()
           .returns(StackPasswordList.class);
+  public static final ApiEndpoint<NoBody, StackOwners> LIST_STACK_OWNERS =
+      declare(
+              "GET",
+              "/v1/stack-owners",
+              "List the stacks that belong to a user, and not to the admins")
+          .role(VIEWER)
+          .returns(StackOwners.class);
+
+  public static final ApiEndpoint<StackOwners.Change, StackOwners> SET_STACK_OWNER =
+      declare(
+              "PUT",
+              "/v1/stacks/{stack}/owner",
+              "Give a stack to a user or to the admins; 403 if a user cannot have its settings")
+          .role(ADMIN)
+          .parameters(STACK, DRY_RUN)
+          .body(StackOwners.Change.class)
+          .idempotent()
+          .returns(StackOwners.class);
+
   public static final ApiEndpoint<NoBody, StackHistory> GET_STACK_HISTORY =
       declare("GET", "/v1/stacks/{stack}/history", "List the revisions of a stack")
           .role(VIEWER)
@@ -489,7 +508,7 @@ public final class ApiEndpoints {
               "POST",
               "/v1/stacks/{stack}/exec",
               "Run a command in a container and stream its output; closing the stream sends SIGHUP"
-                  + " to the command; 403 for a deployer if the stack needs an admin")
+                  + " to the command")
           .role(DEPLOYER)
           .parameters(STACK, DRY_RUN)
           .body(ExecRequest.class)
@@ -630,7 +649,7 @@ public final class ApiEndpoints {
               "POST",
               "/v1/certificates/{domain}/renew",
               "Order a new certificate now, regardless of the result of the last order")
-          .role(DEPLOYER)
+          .role(ADMIN)
           .parameters(DOMAIN, DRY_RUN)
           .returns(NoBody.class);
   public static final ApiEndpoint<NoBody, SecretList> LIST_SECRETS =

@@ -3,6 +3,7 @@ package org.personalcontainers.core.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.spec.StackName;
 
 /** The unexpired bearer tokens that the client can manage. */
 public record TokenList(List<Token> tokens) {
@@ -22,9 +23,21 @@ public record TokenList(List<Token> tokens) {
    * A token without its secret.
    *
    * @param role the lower of the token's role and the current role of its user
+   * @param stacks the stacks that the token is limited to; empty if it has no such limit
    */
   public record Token(
-      String id, UserName user, UserRole role, Kind kind, Instant createdAt, Instant expiresAt) {}
+      String id,
+      Optional<String> name,
+      UserName user,
+      UserRole role,
+      List<StackName> stacks,
+      Kind kind,
+      Instant createdAt,
+      Instant expiresAt) {
+    public Token {
+      stacks = List.copyOf(stacks);
+    }
+  }
 
   /**
    * A request for a token.
@@ -32,9 +45,15 @@ public record TokenList(List<Token> tokens) {
    * @param user defaults to the client's user
    * @param role defaults to the highest role that both the user and the client have
    * @param ttlSeconds defaults to 90 days, or less if the client's own token expires earlier
+   * @param name says what the token is for; it need not be unique
+   * @param stacks limits a deployer token to these stacks; defaults to the client's own limit
    */
   public record CreateRequest(
-      Optional<UserName> user, Optional<UserRole> role, Optional<Long> ttlSeconds) {}
+      Optional<UserName> user,
+      Optional<UserRole> role,
+      Optional<Long> ttlSeconds,
+      Optional<String> name,
+      Optional<List<StackName>> stacks) {}
 
   /** A request for a session token. */
   public record LoginRequest(UserName name, String password) {

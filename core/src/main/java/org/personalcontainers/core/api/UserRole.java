@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum UserRole {
   /** Reads everything that cannot reveal a secret. */
   VIEWER,
-  /** Manages stacks, apps, secrets and certificates. */
+  /** Manages their own stacks, apps and secrets. */
   DEPLOYER,
   /** Manages cluster.yml, nodes, approvals, join keys and users. */
   ADMIN;

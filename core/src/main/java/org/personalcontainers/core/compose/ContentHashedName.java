@@ -28,6 +28,12 @@ public record ContentHashedName(String value) implements Comparable<ContentHashe
     return new ContentHashedName(truncate(name, MAX_LENGTH - suffix.length()) + suffix);
   }
 
+  /** Returns whether the name starts with that of the stack, as far as truncation keeps it. */
+  public boolean isScopedTo(StackName stack) {
+    String prefix = stack + "_";
+    return value.regionMatches(0, prefix, 0, Math.min(prefix.length(), MAX_LENGTH - DIGITS - 10));
+  }
+
   /** Appends a hash when truncating, so that long names with a common prefix stay distinct. */
   private static String truncate(String name, int maxLength) {
     if (name.length() <= maxLength) {

@@ -3,6 +3,7 @@ package org.personalcontainers.core.status;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.image.ImageReference;
@@ -23,6 +24,7 @@ import org.personalcontainers.core.spec.HostPath;
  * @param lastExit present if a container exited and the service has not recovered from it
  * @param pinnedTo its bind mounts, if it is pinned to a node because one of them is in a local
  *     volume
+ * @param ingressNames the host names and Traefik names in its labels, if another tool deployed it
  */
 public record ServiceStatus(
     String image,
@@ -36,7 +38,8 @@ public record ServiceStatus(
     Optional<Integer> replicas,
     Optional<Instant> updateStart,
     Optional<Exit> lastExit,
-    Optional<List<HostPath>> pinnedTo) {
+    Optional<List<HostPath>> pinnedTo,
+    Optional<SortedSet<String>> ingressNames) {
   /** The start of the error of a task whose image could not be pulled. */
   public static final String PULL_ERROR = "cannot pull image ";
 
@@ -113,6 +116,7 @@ public record ServiceStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -135,6 +139,7 @@ public record ServiceStatus(
     private Optional<Instant> updateStart;
     private Optional<Exit> lastExit;
     private Optional<List<HostPath>> pinnedTo;
+    private final Optional<SortedSet<String>> ingressNames;
 
     private Builder(ServiceStatus from) {
       image = from.image;
@@ -149,6 +154,7 @@ public record ServiceStatus(
       updateStart = from.updateStart;
       lastExit = from.lastExit;
       pinnedTo = from.pinnedTo;
+      ingressNames = from.ingressNames;
     }
 
     public Builder image(String value) {
@@ -224,7 +230,8 @@ public record ServiceStatus(
           replicas,
           updateStart,
           lastExit,
-          pinnedTo);
+          pinnedTo,
+          ingressNames);
     }
   }
 }

@@ -56,6 +56,7 @@ class ExecOnNodesTest {
     CommandLineOnNodesTest.install(laptop);
     String code =
         pi1.shell("pcctl user add anna --role deployer | awk '$1 == \"code\" { print $2 }'");
+    pi1.shell("pcctl stack owner site anna");
     RealNode follower =
         others.stream().filter(ExecOnNodesTest::isManager).findFirst().orElseThrow();
     Await.until(
@@ -115,7 +116,7 @@ class ExecOnNodesTest {
 
   @Test
   void removingTheUserEndsTheCommand() {
-    pi1.shell("pcctl user add ci --role deployer");
+    pi1.shell("pcctl user add ci --role admin");
     laptop.shell(
         tokenExports("ci")
             + "pcctl stack exec site web sleep 4711 > /tmp/ci.log 2>&1 < /dev/null &");

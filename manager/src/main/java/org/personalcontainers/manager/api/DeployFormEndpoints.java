@@ -22,7 +22,6 @@ import org.personalcontainers.manager.stack.AppDeployment;
 import org.personalcontainers.manager.stack.CatalogueStack;
 import org.personalcontainers.manager.stack.FormValues;
 import org.personalcontainers.manager.stack.PreparedDeployment;
-import org.personalcontainers.manager.stack.StackAuthorizer;
 import org.personalcontainers.manager.stack.StackUpdater;
 
 /** Endpoints that deploy an app, a built-in stack or compose text without local files. */
@@ -48,19 +47,17 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
         ApiRoute.of(
             ApiEndpoints.DEPLOY_COMPOSE,
             (request, form) ->
-                deploy(request, PreparedDeployment.ofCompose(context, authorize(request), form))));
+                deploy(request, PreparedDeployment.ofCompose(context, stack(request), form))));
   }
 
   private AppDeployment app(ApiRequest request, AppChange change) {
-    return new AppDeployment(context, authorize(request), change);
+    return new AppDeployment(context, stack(request), change);
   }
 
-  /** Runs before the stack's stored values are read. */
-  private StackName authorize(ApiRequest request) {
-    StackName name = request.path(ApiParameters.STACK);
+  /** Throws unless this manager is the leader, before the stack's stored values are read. */
+  private StackName stack(ApiRequest request) {
     context.lastPass();
-    StackAuthorizer.of(context, request).checkChange(name);
-    return name;
+    return request.path(ApiParameters.STACK);
   }
 
   private DeployStackResult deploy(ApiRequest request, PreparedDeployment prepared)
@@ -74,7 +71,7 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
   /** Saves the email address last, so that an invalid deployment changes nothing. */
   private DeployStackResult deployFromCatalogue(ApiRequest request, Catalogue.DeployRequest form)
       throws InterruptedException {
-    StackName name = authorize(request);
+    StackName name = stack(request);
     PreparedDeployment prepared = CatalogueStack.of(context, name).prepare(form.values());
     if (form.email().isEmpty()) {
       return deploy(request, prepared);

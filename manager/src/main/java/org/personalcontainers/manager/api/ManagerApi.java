@@ -30,6 +30,7 @@ import org.personalcontainers.manager.recovery.ClusterRecovery;
 import org.personalcontainers.manager.registry.RegistryLogins;
 import org.personalcontainers.manager.spec.VolumeReplicationService;
 import org.personalcontainers.manager.stack.BindSourceUploads;
+import org.personalcontainers.manager.stack.StackAuthorizer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.usage.UsageMonitor;
@@ -151,7 +152,24 @@ public final class ManagerApi implements RequestHandler {
                 dependencies.ca())
             .all());
     routes.addAll(new DoctorEndpoints(new ClusterDoctor(context), new ApiRouter(routes)).all());
-    return routes.stream().map(route -> requireCurrentUsers(route, context.cluster())).toList();
+    return routes.stream()
+        .map(route -> requireCurrentUsers(requireStackAccess(route, context), context.cluster()))
+        .toList();
+  }
+
+  /** Limits every endpoint that needs a deployer and names a stack to the caller's own stacks. */
+  private static ApiRoute requireStackAccess(ApiRoute route, ApiContext context) {
+    ApiEndpoint<?, ?> endpoint = route.endpoint();
+    if (!endpoint.role().equals(Optional.of(UserRole.DEPLOYER))
+        || !endpoint.isPathParameter(ApiParameters.STACK)) {
+      return route;
+    }
+    return new ApiRoute(
+        endpoint,
+        request -> {
+          StackAuthorizer.of(context, request).checkAccess(request.path(ApiParameters.STACK));
+          return route.handler().handle(request);
+        });
   }
 
   /**

@@ -98,9 +98,8 @@ record SecretEndpoints(ApiContext context) {
 
   private NoBody remove(ApiRequest apiRequest) throws InterruptedException {
     SecretName name = apiRequest.path(ApiParameters.SECRET);
-    ApiContext.RunMode mode = ApiContext.runMode(apiRequest);
-    new SecretUpdater(context, name).remove(mode);
-    if (mode == ApiContext.RunMode.APPLY) {
+    new SecretUpdater(context, name).remove(apiRequest);
+    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.APPLY) {
       recordEvent(apiRequest, EventType.SECRET_REMOVED, "removed secret " + name);
     }
     return NoBody.INSTANCE;

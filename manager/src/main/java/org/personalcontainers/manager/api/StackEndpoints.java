@@ -36,6 +36,7 @@ import org.personalcontainers.manager.stack.BindSourceUploads;
 import org.personalcontainers.manager.stack.ServiceOverrider;
 import org.personalcontainers.manager.stack.StackEdit;
 import org.personalcontainers.manager.stack.StackHistoryView;
+import org.personalcontainers.manager.stack.StackOwnership;
 import org.personalcontainers.manager.stack.StackPasswords;
 import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.stack.StackStartStop;
@@ -54,6 +55,14 @@ record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
         ApiRoute.of(ApiEndpoints.GET_STACK, request -> historyView(request).details(request)),
         ApiRoute.of(ApiEndpoints.GET_STACK_HISTORY, request -> historyView(request).history()),
         ApiRoute.of(ApiEndpoints.READ_STACK_PASSWORDS, this::passwords),
+        ApiRoute.of(
+            ApiEndpoints.LIST_STACK_OWNERS,
+            _ -> StackOwnership.read(context.cluster().documents())),
+        ApiRoute.of(
+            ApiEndpoints.SET_STACK_OWNER,
+            (request, change) ->
+                new StackOwnership(context, request.path(ApiParameters.STACK))
+                    .transfer(change.owner(), request)),
         ApiRoute.of(ApiEndpoints.SCALE_STACK, this::scale),
         ApiRoute.of(ApiEndpoints.RESTART_STACK, this::restart),
         ApiRoute.of(
@@ -150,6 +159,7 @@ record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
       ApiRequest apiRequest, DeployStackRequest request, Optional<StackEdit> edit)
       throws InterruptedException {
     StackName name = apiRequest.path(ApiParameters.STACK);
+    new StackOwnership(context, name).claim(apiRequest, uploads);
     StackUpdater updater = new StackUpdater(context, name);
     DeployStackResult change =
         uploads.checkExisting(

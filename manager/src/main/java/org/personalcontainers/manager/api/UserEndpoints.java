@@ -233,7 +233,8 @@ record UserEndpoints(
   }
 
   private static String describe(TokenList.Token token) {
-    return "%s token %s of user %s".formatted(token.role().label(), token.id(), token.user());
+    String id = token.id() + token.name().map(name -> " (" + name + ")").orElse("");
+    return "%s token %s of user %s".formatted(token.role().label(), id, token.user());
   }
 
   private TokenList.Created login(ApiRequest request, TokenList.LoginRequest body)

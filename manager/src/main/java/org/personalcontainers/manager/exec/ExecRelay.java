@@ -27,7 +27,6 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
-import org.personalcontainers.manager.stack.StackAuthorizer;
 import org.personalcontainers.manager.stack.StackTaskLookup;
 import org.personalcontainers.manager.user.Caller;
 import org.personalcontainers.manager.user.UserRequestException;
@@ -82,7 +81,6 @@ public final class ExecRelay {
   public ServerResponse.StreamBody prepare(
       RequestContext request, StackName stack, ExecRequest exec) {
     ExecAccessCheck access = new ExecAccessCheck(context, refresh, request.caller());
-    StackAuthorizer.of(context, request).checkExec(stack);
     StackTasks found = tasks.list(stack);
     ExecEvent.Selected task =
         new ExecTaskSelector(stack, services(request, stack, found), found).select(exec);

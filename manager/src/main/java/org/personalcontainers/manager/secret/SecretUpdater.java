@@ -50,8 +50,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     context.lastPass();
     Optional<SecretRepository.StoredSecret> stored = repository().find(name);
     checkPrecondition(stored, precondition);
-    StackAuthorizer.of(context, apiRequest)
-        .checkSecretChange(name, SecretUsage.of(context, context.state()).of(name).names());
+    authorize(apiRequest);
     SecretRecord record = newRecord(validate(request), stored, apiRequest);
     if (hasSameValue(stored, record)) {
       return new SetSecretResult(name, Outcome.UNCHANGED, List.of(), List.of());
@@ -100,6 +99,11 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
   }
 
+  private void authorize(RequestContext apiRequest) {
+    StackAuthorizer.of(context, apiRequest)
+        .checkSecretChange(name, SecretUsage.of(context, context.state()).of(name).names());
+  }
+
   private SecretRepository repository() {
     return new SecretRepository(context.cluster().documents());
   }
@@ -108,7 +112,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
       Optional<SecretRepository.StoredSecret> stored, SecretRecord record) {
     return stored
         .flatMap(SecretRepository.StoredSecret::record)
-        .filter(old -> old.value().equals(record.value()))
+        .filter(old -> old.value().equals(record.value()) && old.owner().equals(record.owner()))
         .isPresent();
   }
 
@@ -147,7 +151,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
   private SecretRecord newRecord(
       String content, Optional<SecretRepository.StoredSecret> stored, RequestContext apiRequest) {
     SecretRecord created =
-        SecretRecord.of(content, context.clock().instant(), apiRequest.actor(), RANDOM);
+        SecretRecord.of(content, context.clock().instant(), apiRequest.caller(), RANDOM);
     return stored
         .flatMap(SecretRepository.StoredSecret::record)
         .map(created::after)
@@ -178,13 +182,14 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
   }
 
-  public void remove(ApiContext.RunMode mode) throws InterruptedException {
+  public void remove(RequestContext apiRequest) throws InterruptedException {
     context.state();
     if (repository().find(name).isEmpty()) {
       throw notFound();
     }
+    authorize(apiRequest);
     checkUnused(context.state());
-    if (mode == ApiContext.RunMode.APPLY) {
+    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.APPLY) {
       context.changeReadingStore(this::removal);
     }
   }

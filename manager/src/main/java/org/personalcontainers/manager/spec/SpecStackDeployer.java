@@ -34,6 +34,7 @@ import org.personalcontainers.manager.cluster.Attribution;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.stack.DeployRequestParser;
+import org.personalcontainers.manager.stack.StackAuthorizer;
 import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.stack.StackRevision;
 import org.personalcontainers.manager.stack.StackRevisionRetention;
@@ -267,6 +268,8 @@ public record SpecStackDeployer(
               .withOverrides(before.map(StackRevision::overrides).orElseGet(TreeMap::new))
               .withCause(cause);
       retention.checkQuota(revision);
+      StackAuthorizer.asOwner(name, state, repository, planningInput.apply(state))
+          .checkRevision(name, revision);
       return repository
           .resolveSecrets(name, revision)
           .map(StackStateLookup::checkSize)

@@ -32,15 +32,20 @@ public record BindSourceUploads(ApiContext context) {
   }
 
   private BindMapping checkExisting(BindMapping mount) {
-    return mount.action() == BindMapping.Action.UPLOAD
-            && send(mount.path().orElseThrow(), Optional.empty()).state() == UploadState.EXISTS
+    return mount.action() == BindMapping.Action.UPLOAD && exists(mount.path().orElseThrow())
         ? new BindMapping(mount.source(), BindMapping.Action.KEEP, mount.path())
         : mount;
   }
 
-  public UploadResult upload(StackName stack, UploadPiece piece, RequestContext apiRequest) {
+  boolean exists(HostPath path) {
+    return send(path, Optional.empty()).state() == UploadState.EXISTS;
+  }
+
+  public UploadResult upload(StackName stack, UploadPiece piece, RequestContext apiRequest)
+      throws InterruptedException {
     HostPath path = LocalBindPlan.target(context.state().spec(), stack, piece.source());
     StackAuthorizer.of(context, apiRequest).checkUpload(stack, path);
+    new StackOwnership(context, stack).claim(apiRequest, this);
     boolean dryRun = ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN;
     UploadResult result = send(path, dryRun ? Optional.empty() : Optional.of(piece));
     if (result.state() == UploadState.UPLOADED) {

@@ -125,7 +125,10 @@ public record DeployRequestParser(
                 services, service, services.replicas(service).orElse(1), spec);
           }
         }
-        VolumePlacement.Placed placed = placement.place(name, routed.file());
+        boolean isOwned = StackOwnership.read(repository.documents()).of(name).isPresent();
+        VolumePlacement.Placed placed =
+            placement.place(
+                name, isOwned ? ComposeYaml.withoutRawSockets(routed.file()) : routed.file());
         StackEdit.Input input =
             edit.map(base -> base.withFiles(request, placed.file()))
                 .orElseGet(() -> new StackEdit.Input(request, placed.file()));

@@ -107,11 +107,20 @@ final class LocalBindPlan {
     }
   }
 
+  /** Returns the stack's directory, or empty if no volume has the standard directories. */
+  static Optional<HostPath> directory(ClusterSpec spec, StackName stack) {
+    return findVolume(spec).map(volume -> volume.mount().resolve("services/" + stack));
+  }
+
   /** Prefers the default volume, so that adding another volume does not move the paths. */
-  static VolumeSpec volume(ClusterSpec spec) {
+  private static Optional<VolumeSpec> findVolume(ClusterSpec spec) {
     return spec.storage().volumes().values().stream()
         .filter(volume -> volume.tree() == VolumeSpec.Layout.STANDARD)
-        .min(Comparator.comparing(volume -> !volume.mount().value().equals("/opt/docker")))
+        .min(Comparator.comparing(volume -> !volume.mount().value().equals("/opt/docker")));
+  }
+
+  static VolumeSpec volume(ClusterSpec spec) {
+    return findVolume(spec)
         .orElseThrow(
             () ->
                 ApiException.conflict(

@@ -3,7 +3,10 @@ package org.personalcontainers.manager.stack;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.personalcontainers.core.api.UserName;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.compose.ClusterSecret;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.json.JsonCodec;
@@ -12,6 +15,7 @@ import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.manager.user.Caller;
 
 /**
  * A stored secret. Previous values are not kept.
@@ -20,22 +24,25 @@ import org.personalcontainers.manager.store.StoredDocument;
  * @param salt random for each value, so that the secret's name in swarm cannot be used to guess the
  *     value
  * @param version counts the values, starting at 1
+ * @param owner the deployer who set this value; empty if an admin did
  */
-public record SecretRecord(String value, String salt, Instant at, String by, int version) {
+public record SecretRecord(
+    String value, String salt, Instant at, String by, int version, Optional<UserName> owner) {
   static final String KIND = "secret";
   private static final JsonCodec<SecretRecord> CODEC = JsonCodec.stored(SecretRecord.class);
   private static final int SALT_BYTES = 16;
 
   /** Creates the first version. */
-  public static SecretRecord of(String value, Instant at, String actor, RandomGenerator random) {
+  public static SecretRecord of(String value, Instant at, Caller caller, RandomGenerator random) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
-    return new SecretRecord(value, HexFormat.of().formatHex(salt), at, actor, 1);
+    Optional<UserName> owner = caller.user().filter(_ -> caller.role() != UserRole.ADMIN);
+    return new SecretRecord(value, HexFormat.of().formatHex(salt), at, caller.name(), 1, owner);
   }
 
   /** Returns this value as the version after the given one. */
   public SecretRecord after(SecretRecord before) {
-    return new SecretRecord(value, salt, at, by, before.version() + 1);
+    return new SecretRecord(value, salt, at, by, before.version() + 1, owner);
   }
 
   static SecretRecord read(StoredDocument document) {

@@ -159,7 +159,6 @@ public record ServiceOverrider(ApiContext context, StackName name) {
   /** Returns a copy of the running revision with the next number. */
   public StackRevision next(RequestContext request) {
     context.lastPass();
-    StackAuthorizer.of(context, request).checkChange(name);
     // Read first, so that any concurrent deployment is detected at commit time.
     int number = StackRepository.of(context).nextNumber(name);
     StackUpdater updater = new StackUpdater(context, name);

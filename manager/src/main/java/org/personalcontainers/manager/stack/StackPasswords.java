@@ -17,7 +17,6 @@ import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
@@ -44,13 +43,8 @@ public record StackPasswords(StackRepository repository, StackName stack) {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /**
-   * The passwords of a removed stack.
-   *
-   * @param privileged whether only an admin could change the stack
-   */
-  public record Retained(
-      SortedMap<VariableName, String> passwords, @StoredDefault("true") boolean privileged) {
+  /** The passwords of a removed stack. */
+  public record Retained(SortedMap<VariableName, String> passwords) {
     public Retained {
       passwords = SortedCopies.copy(passwords);
     }
@@ -183,19 +177,12 @@ public record StackPasswords(StackRepository repository, StackName stack) {
         .orElseGet(Collections::emptySortedMap);
   }
 
-  /** Any file that is deployed under the stack's name can read the retained passwords. */
-  boolean areRetainedForAdmins() {
-    return document()
-        .filter(stored -> CODEC.read(stored.content().bytes()).privileged())
-        .isPresent();
-  }
-
   private Optional<StoredDocument> document() {
     return Optional.ofNullable(repository.documents().get(DocumentName.of(KIND, stack)));
   }
 
   /** Returns the write that keeps the revision's passwords, or none if it has no passwords. */
-  List<DocumentWrite> retain(StackRevision revision, boolean privileged) {
+  List<DocumentWrite> retain(StackRevision revision) {
     SortedMap<VariableName, String> passwords = of(Optional.of(revision));
     return passwords.isEmpty()
         ? List.of()
@@ -203,6 +190,6 @@ public record StackPasswords(StackRepository repository, StackName stack) {
             new DocumentWrite.Put(
                 DocumentName.of(KIND, stack),
                 document().map(StoredDocument::revision).orElse(DocumentWrite.ABSENT),
-                DocumentContent.of(CODEC.write(new Retained(passwords, privileged)))));
+                DocumentContent.of(CODEC.write(new Retained(passwords)))));
   }
 }

@@ -20,7 +20,6 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
 
   public DeployStackResult stop(RequestContext apiRequest) throws InterruptedException {
     context.lastPass();
-    StackAuthorizer.of(context, apiRequest).checkChange(updater.name());
     return switch (updater.lookup().desired().orElseThrow(updater::notManaged)) {
       case DesiredStack.Removed removed -> throw updater.notManaged();
       case DesiredStack.Stopped stopped -> result(Outcome.UNCHANGED, stopped.content(), List.of());
@@ -60,7 +59,6 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
 
   public DeployStackResult start(RequestContext apiRequest) throws InterruptedException {
     context.lastPass();
-    StackAuthorizer.of(context, apiRequest).checkChange(updater.name());
     return switch (updater.lookup().desired().orElseThrow(updater::notManaged)) {
       case DesiredStack.Removed removed -> throw updater.notManaged();
       case DesiredStack.Running run ->
@@ -83,7 +81,7 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
               .withCause("start");
       return updater.submit(revision, restored.files(), List.of(), apiRequest);
     }
-    DesiredStack.Running run = desiredAfterStart(stopped, stored);
+    DesiredStack.Running run = desiredAfterStart(stopped, stored, apiRequest);
     DeployStackResult change =
         setDesired(run, stopped.content(), updater.lookup().changes(run), apiRequest);
     return new DeployStackResult(
@@ -102,10 +100,10 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
   }
 
   private DesiredStack.Running desiredAfterStart(
-      DesiredStack.Stopped stopped, StackRevision revision) {
+      DesiredStack.Stopped stopped, StackRevision revision, RequestContext apiRequest) {
     return updater
         .lookup()
-        .desired(updater.resolveSecrets(StackRepository.of(context), revision))
+        .desired(updater.validate(revision, apiRequest))
         .withSettings(stopped.settings())
         .withLastGoodRevision(Optional.of(revision.number()))
         .withGate(HealthGate.pending(Optional.empty()));

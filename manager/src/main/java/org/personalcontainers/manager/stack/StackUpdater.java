@@ -14,6 +14,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
@@ -60,7 +61,6 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       RequestContext apiRequest)
       throws InterruptedException {
     context.lastPass();
-    StackAuthorizer.of(context, apiRequest).checkChange(name);
     DeployRequestParser.Parsed parsed =
         parser(request)
             .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
@@ -75,6 +75,13 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             .validate(name, parsed.revision()));
     warnings.addAll(haproxyWarnings(parsed.revision()));
     warnings.addAll(networkWarnings(parsed.revision()));
+    StackOwnership.read(context.cluster().documents())
+        .of(name)
+        .filter(_ -> apiRequest.caller().role() == UserRole.ADMIN)
+        .ifPresent(
+            owner ->
+                warnings.add(
+                    "the stack belongs to user " + owner + ", who can read its data and secrets"));
     // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =
         effectiveRevision()
@@ -90,6 +97,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         edit.map(base -> base.complete(parsed.revision()))
             .orElse(parsed.revision())
             .withOverrides(updated);
+    // The check can contact a registry that the file names, so the file is authorized first.
+    validate(revision, apiRequest);
     check.accept(revision);
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
       return submit(revision, warnings, apiRequest).withMounts(parsed.mounts());
@@ -167,7 +176,6 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   /** Redeploys the requested revision, or else the one before the current one. */
   public DeployStackResult rollback(RequestContext apiRequest) throws InterruptedException {
     context.lastPass();
-    StackAuthorizer.of(context, apiRequest).checkChange(name);
     // Read first, so that any concurrent deployment is detected at commit time.
     int next = StackRepository.of(context).nextNumber(name);
     if (lookup.currentContent().isEmpty()) {
@@ -339,8 +347,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   private DeployStackResult commit(
       StackRevision revision, List<String> warnings, RequestContext apiRequest)
       throws InterruptedException {
-    SecretReferences.Resolved resolved = resolveSecrets(StackRepository.of(context), revision);
-    StackAuthorizer.of(context, apiRequest).checkContent(name, revision);
+    SecretReferences.Resolved resolved = validate(revision, apiRequest);
     DesiredStack.Running desired =
         lookup.desired(resolved).withSettings(revision.specSettings().content());
     List<DeployStackResult.Service> services = withFields(lookup.changes(desired), revision);
@@ -361,7 +368,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
           name, outcome, desired.content(), services, warnings, diff(revision));
     }
     lookup.checkObserved();
-    context.changeReadingStore(state -> proposal(state, revision, desired));
+    context.changeReadingStore(state -> proposal(state, revision, desired, apiRequest));
     return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, warnings);
   }
 
@@ -413,6 +420,16 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return SpecStackSettings.of(context.state().spec(), name);
   }
 
+  /** Checks that the caller can run the revision, and resolves its secrets. */
+  SecretReferences.Resolved validate(StackRevision revision, RequestContext apiRequest) {
+    StackRepository repository = StackRepository.of(context);
+    if (!repository.missingSecrets(revision).isEmpty()) {
+      throw missingSecret(repository, revision);
+    }
+    StackAuthorizer.of(context, apiRequest).checkRevision(name, revision);
+    return resolveSecrets(repository, revision);
+  }
+
   /** Renders the revision with the current values of its secrets. */
   SecretReferences.Resolved resolveSecrets(
       StackRepository stackRepository, StackRevision revision) {
@@ -433,10 +450,12 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
 
   /** Runs on the reconciler thread, so no other change can interleave. */
   private Proposal proposal(
-      ClusterState state, StackRevision revision, DesiredStack.Running desired) {
+      ClusterState state,
+      StackRevision revision,
+      DesiredStack.Running desired,
+      RequestContext apiRequest) {
     StackRepository stackRepository = StackRepository.of(context);
-    boolean same =
-        resolveSecrets(stackRepository, revision).stack().content().equals(desired.content());
+    boolean same = validate(revision, apiRequest).stack().content().equals(desired.content());
     StackRevisionRetention retention = StackRevisionRetention.of(context, state, name);
     return stackRepository.nextNumber(name) == revision.number() && same
         ? new Proposal.Accepted(
@@ -450,7 +469,6 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   /** Removes the stack. Stacks deployed outside of pcctl are rejected. */
   public DeployStackResult remove(RequestContext apiRequest) throws InterruptedException {
     context.lastPass();
-    StackAuthorizer.of(context, apiRequest).checkChange(name);
     if (lookup.currentContent().isEmpty()
         && lookup.observed().filter(StackStatus::isManaged).isEmpty()) {
       throw notManaged();
@@ -461,12 +479,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     RetainedDataWarnings data = new RetainedDataWarnings(context.state().spec());
     Optional<StackRevision> withData = currentRevision().filter(last -> !data.of(last).isEmpty());
     withData.map(data::of).ifPresent(warnings::addAll);
-    boolean privileged = StackAuthorizer.of(context, apiRequest).isPrivileged(name);
     List<DocumentWrite> passwords =
         withData
-            .map(
-                last ->
-                    new StackPasswords(StackRepository.of(context), name).retain(last, privileged))
+            .map(last -> new StackPasswords(StackRepository.of(context), name).retain(last))
             .orElse(List.of());
     if (!passwords.isEmpty()) {
       warnings.add("the stack's passwords are kept too, so that a new deployment can use the data");

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.user;
 
+import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.ClusterEvent;
@@ -7,6 +8,7 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.spec.StackName;
 
 /**
  * The client of an API request.
@@ -15,8 +17,24 @@ import org.personalcontainers.core.api.UserRole;
  * @param origin the client's IP address, or "local" for the Unix socket
  * @param credential the key fingerprint or the token id, with which the caller is checked again
  *     later; empty for the other methods
+ * @param stacks the stacks that its token is limited to; empty if it has no such limit
  */
-public record Caller(String name, UserRole role, String origin, Method method, String credential) {
+public record Caller(
+    String name,
+    UserRole role,
+    String origin,
+    Method method,
+    String credential,
+    List<StackName> stacks) {
+  public Caller {
+    stacks = List.copyOf(stacks);
+  }
+
+  /** Creates a caller that is not limited to named stacks. */
+  public Caller(String name, UserRole role, String origin, Method method, String credential) {
+    this(name, role, origin, method, credential, List.of());
+  }
+
   /** Creates a caller that is not a stored user. */
   public Caller(String name, UserRole role, String origin) {
     this(name, role, origin, Method.LOCAL, "");
@@ -34,7 +52,8 @@ public record Caller(String name, UserRole role, String origin, Method method, S
 
   static Caller of(UserRecord user, UserRecord.Token token, String origin) {
     Method method = token.kind() == TokenList.Kind.SESSION ? Method.SESSION : Method.TOKEN;
-    return new Caller(user.name().value(), user.roleOf(token), origin, method, token.id());
+    return new Caller(
+        user.name().value(), user.roleOf(token), origin, method, token.id(), token.stacks());
   }
 
   /** Returns the caller as events record it. */
@@ -43,10 +62,15 @@ public record Caller(String name, UserRole role, String origin, Method method, S
   }
 
   /** Returns the caller's user, or empty for local users, managers and anonymous callers. */
-  Optional<UserName> user() {
+  public Optional<UserName> user() {
     return method == Method.CERTIFICATE || hasToken()
         ? Optional.of(new UserName(name))
         : Optional.empty();
+  }
+
+  /** Returns false if the caller's token is limited to other stacks. */
+  public boolean covers(StackName stack) {
+    return stacks.isEmpty() || stacks.contains(stack);
   }
 
   /** Returns whether the credential is the id of an API token or a session. */

@@ -15,6 +15,7 @@ import org.personalcontainers.core.api.TokenList.Kind;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.user.UserRecord.Token;
 
 /** Creates, lists and removes bearer tokens, including the session tokens of logins. */
@@ -27,6 +28,7 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
   static final Duration SESSION_LIFETIME = Duration.ofHours(12);
   private static final int MAX_TOKENS = 32;
   private static final int MAX_SESSIONS = 8;
+  private static final int MAX_STACKS = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** A new token with its secret. */
@@ -74,8 +76,10 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
   private static TokenList.Token summary(UserRecord user, Token token) {
     return new TokenList.Token(
         token.id(),
+        token.name(),
         user.name(),
         user.roleOf(token),
+        token.stacks(),
         token.kind(),
         token.createdAt(),
         token.expiresAt());
@@ -83,11 +87,26 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
 
   public Issued create(Caller caller, TokenList.CreateRequest request) {
     UserName name = owner(caller, request);
-    request.role().ifPresent(role -> caller.require(role, "creating this token"));
+    if (request.name().filter(text -> !text.matches("\\w[\\w .-]{0,62}")).isPresent()) {
+      throw new UserRequestException(
+          ErrorCode.BAD_REQUEST,
+          "invalid token name",
+          "use at most 63 letters, digits, spaces, dots, hyphens and underscores");
+    }
+    List<StackName> stacks = request.stacks().orElse(caller.stacks());
+    checkWithinLimit(caller, stacks, "create");
     return issue(
         name,
         (user, hash) -> {
-          UserRole role = request.role().orElse(user.limit(caller.role()));
+          UserRole highest = stacks.isEmpty() ? user.limit(caller.role()) : UserRole.DEPLOYER;
+          UserRole role = request.role().orElse(highest);
+          caller.require(role, "creating this token");
+          if (stacks.size() > MAX_STACKS || (!stacks.isEmpty() && role == UserRole.ADMIN)) {
+            throw new UserRequestException(
+                ErrorCode.BAD_REQUEST,
+                "cannot limit a token to these stacks",
+                "use the deployer role, and at most " + MAX_STACKS + " stacks");
+          }
           checkCanOwn(user, role);
           Optional<Token> parent = callerToken(caller, user);
           Instant expiry = expiry(request.ttlSeconds().map(Duration::ofSeconds), parent);
@@ -100,8 +119,20 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
                   users.now(),
                   expiry,
                   parent.map(Token::id),
-                  false));
+                  false,
+                  request.name(),
+                  stacks));
         });
+  }
+
+  /** A token that is limited to named stacks manages only tokens with the same or fewer stacks. */
+  private static void checkWithinLimit(Caller caller, List<StackName> stacks, String verb) {
+    if (!caller.stacks().isEmpty() && (stacks.isEmpty() || !caller.stacks().containsAll(stacks))) {
+      throw new UserRequestException(
+          ErrorCode.FORBIDDEN,
+          "this token is limited to named stacks, so it cannot " + verb + " a token for others",
+          "use a token without that limit");
+    }
   }
 
   private static UserName owner(Caller caller, TokenList.CreateRequest request) {
@@ -212,7 +243,9 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
                 now,
                 expiry,
                 Optional.empty(),
-                fromLink));
+                fromLink,
+                Optional.empty(),
+                List.of()));
   }
 
   private static UserRequestException wrongPassword() {
@@ -246,6 +279,7 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
                         "token not found",
                         "to list the token ids, run: pcctl token ls"));
     caller.require(token.role(), "removing this token");
+    checkWithinLimit(caller, token.stacks(), "remove");
     users.update(token.user(), user -> user.withoutTokens(other -> other.id().equals(id)));
     return token;
   }

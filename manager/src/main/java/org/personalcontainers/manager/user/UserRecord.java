@@ -11,6 +11,7 @@ import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
@@ -45,6 +46,7 @@ public record UserRecord(
    * @param hash the SHA-256 hash of the secret
    * @param parent the id of the token that created this one
    * @param fromLink whether this is a session that was started with a login link
+   * @param stacks the stacks that it is limited to; empty if it has no such limit
    */
   public record Token(
       String id,
@@ -54,7 +56,13 @@ public record UserRecord(
       Instant createdAt,
       Instant expiresAt,
       Optional<String> parent,
-      @StoredDefault("false") boolean fromLink) {}
+      @StoredDefault("false") boolean fromLink,
+      Optional<String> name,
+      @StoredDefault("[]") List<StackName> stacks) {
+    public Token {
+      stacks = List.copyOf(stacks);
+    }
+  }
 
   /** A one-time login link, with the SHA-256 hash of its code. */
   public record PendingLink(String hash, Instant expiresAt) {}

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.api.UserApiFixture;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** The rules for secrets that alert channels use. */
@@ -34,13 +35,16 @@ class AlertSecretsTest {
 
   @Test
   void deployerCannotChangeOrMountSecret() throws Exception {
+    UserApiFixture.Client ci = api.users().add("ci", UserRole.DEPLOYER);
+    api.actAs(ci);
     api.storeSecret("ping", "https://example.org/abc");
+    api.actAs(UserApiFixture.ROOT);
     api.applySpec(ALERTS);
-    api.actAs(api.users().add("ci", UserRole.DEPLOYER));
+    api.actAs(ci);
     String compose =
         "services: {web: {image: nginx, secrets: [ping]}}\nsecrets: {ping: {external: true}}\n";
 
-    assertError(403, "alert credential", api.setSecret("ping", "https://example.net/"));
-    assertError(403, "credential of an alert channel", api.submit("blog", compose, Map.of()));
+    assertEquals(403, api.setSecret("ping", "https://example.net/").status());
+    assertEquals(403, api.submit("shop", compose, Map.of()).status());
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -70,8 +71,8 @@ class ApiRolesTest {
       viewer DELETE /v1/tokens/{token}
       viewer DELETE /v1/session
       viewer GET /v1/whoami
-      deployer GET /v1/spec
-      deployer GET /v1/history/{revision}
+      admin GET /v1/spec
+      admin GET /v1/history/{revision}
       deployer GET /v1/stacks/{stack}
       deployer GET /v1/stacks/{stack}/source
       deployer GET /v1/stacks/{stack}/logs
@@ -93,12 +94,14 @@ class ApiRolesTest {
       deployer POST /v1/exec/{session}
       deployer POST /v1/stacks/{stack}/start
       deployer DELETE /v1/stacks/{stack}
-      deployer POST /v1/certificates/{domain}/renew
+      admin POST /v1/certificates/{domain}/renew
       deployer POST /v1/secrets/{secret}
       deployer POST /v1/secrets/{secret}/rotation
       deployer DELETE /v1/secrets/{secret}
       admin POST /v1/approvals/{approval}
       admin PUT /v1/spec
+      viewer GET /v1/stack-owners
+      admin PUT /v1/stacks/{stack}/owner
       deployer GET /v1/registries
       admin POST /v1/stacks/{stack}/passwords
       admin PUT /v1/registries/{registry}
@@ -229,6 +232,63 @@ class ApiRolesTest {
     assertEquals(200, status(users, UserApiFixture.ROOT, ApiEndpoints.GET_SUPPORT_FILES));
     assertEquals(200, status(users, admin, ApiEndpoints.GET_STATUS));
     assertEquals(200, status(users, admin, ApiEndpoints.RUN_DIAGNOSTICS));
+  }
+
+  /** Covers every endpoint, including those that are added later. */
+  @Test
+  void deployerReachesOnlyOwnStacksThatTheTokenCovers() throws InterruptedException {
+    StackApiFixture stacks = new StackApiFixture();
+    UserApiFixture users = stacks.users();
+    String compose = "services: {web: {image: nginx}}";
+    stacks.deploy("admins", compose, Map.of());
+    Client dora = users.add("dora", UserRole.DEPLOYER);
+    Client otto = users.add("otto", UserRole.DEPLOYER);
+    Client limited = users.limitedToken(dora, "shop");
+    stacks.actAs(otto);
+    stacks.deploy("ottos", compose, Map.of());
+    stacks.actAs(dora);
+    stacks.deploy("shop", compose, Map.of());
+    stacks.deploy("wiki", compose, Map.of());
+
+    for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {
+      if (endpoint.isPathParameter(ApiParameters.STACK)
+          && endpoint.role().orElseThrow() != UserRole.VIEWER) {
+        for (String stack : List.of("admins", "ottos")) {
+          assertEquals(403, status(users, dora, endpoint, stack), endpoint + " " + stack);
+        }
+        for (String stack : List.of("wiki", "unused")) {
+          assertEquals(403, status(users, limited, endpoint, stack), endpoint + " " + stack);
+        }
+      }
+    }
+    assertEquals(200, status(users, limited, ApiEndpoints.GET_STACK, "shop"));
+    assertEquals(200, status(users, dora, ApiEndpoints.GET_STACK, "wiki"));
+  }
+
+  /** Only a stack in the path is checked automatically, so each other endpoint needs a review. */
+  @Test
+  void deployerEndpointsWithoutStackAreKnown() {
+    assertEquals(
+        Set.of(
+            ApiEndpoints.SEND_EXEC_INPUT,
+            ApiEndpoints.SET_SECRET,
+            ApiEndpoints.ROTATE_SECRET,
+            ApiEndpoints.REMOVE_SECRET,
+            ApiEndpoints.LIST_REGISTRIES),
+        ApiEndpoints.all().stream()
+            .filter(endpoint -> endpoint.role().equals(Optional.of(UserRole.DEPLOYER)))
+            .filter(endpoint -> !endpoint.isPathParameter(ApiParameters.STACK))
+            .collect(Collectors.toSet()));
+  }
+
+  private static int status(
+      UserApiFixture users, Client client, ApiEndpoint<?, ?> endpoint, String stack)
+      throws InterruptedException {
+    String path = endpoint.path().replace("{stack}", stack);
+    return users
+        .api()
+        .handle(client.request(endpoint.method(), path, new TreeMap<>(), new byte[0]))
+        .status();
   }
 
   @Test

@@ -233,6 +233,10 @@ class BrowserSessionTest {
   private static ApiCall<?, ?> tokenFor(String user) {
     return ApiEndpoints.CREATE_TOKEN.call(
         new TokenList.CreateRequest(
-            Optional.of(new UserName(user)), Optional.empty(), Optional.empty()));
+            Optional.of(new UserName(user)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 }

@@ -2,7 +2,6 @@ package org.personalcontainers.manager.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.manager.api.UserApiFixture.ROOT;
 
 import java.io.ByteArrayOutputStream;
@@ -48,8 +47,9 @@ class ExecApiTest {
   private FakeExecAgent agent;
 
   @BeforeEach
-  void startAgent(@TempDir Path directory) throws IOException {
+  void startAgent(@TempDir Path directory) throws IOException, InterruptedException {
     agent = new FakeExecAgent(users.fixture(), directory);
+    assertEquals(200, stacks.setOwner("blog", "anna").status());
   }
 
   @AfterEach
@@ -73,16 +73,14 @@ class ExecApiTest {
   }
 
   @Test
-  void deployerCannotUsePrivilegedOrUnmanagedStack() throws InterruptedException {
+  void deployerCannotUseAdminsOrRemovedStack() throws InterruptedException {
     Client anna = users.add("anna", UserRole.DEPLOYER);
     stacks.deploy("tool", "services: {web: {image: nginx, volumes: ['/etc:/host']}}", Map.of());
     stacks.cluster().stopExecutingSteps();
     stacks.forceDesired("blog", new DesiredStack.Removed());
 
     for (String stack : List.of("tool", "blog")) {
-      ServerResponse response = users.send(anna, exec(stack));
-      assertTrue(UserApiFixture.text(response).contains("requires the admin role"), stack);
-      assertEquals(403, response.status());
+      assertEquals(403, users.status(anna, exec(stack)), stack);
       assertEquals(200, users.status(ROOT, exec(stack)));
     }
   }

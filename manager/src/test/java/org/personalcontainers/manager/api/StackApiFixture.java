@@ -23,9 +23,12 @@ import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.SetSecretResult;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.StackOwners;
+import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
@@ -48,7 +51,6 @@ import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.transport.http.RequestTarget;
-import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;
 
@@ -61,7 +63,7 @@ public final class StackApiFixture {
   private final ApiFixture fixture = users.fixture();
   private final FakeClusterAccess cluster = fixture.cluster();
   private final ManagerApi api = users.api();
-  private RemotePeer client = ANNA;
+  private UserApiFixture.Client client = new UserApiFixture.Client(ANNA, Map.of());
 
   public UserApiFixture users() {
     return users;
@@ -69,7 +71,7 @@ public final class StackApiFixture {
 
   /** Sends all later requests as this client. */
   public void actAs(UserApiFixture.Client other) {
-    client = other.peer();
+    client = other;
   }
 
   /** Swarm reports this state for one service, and the last state for the others. */
@@ -275,6 +277,43 @@ public final class StackApiFixture {
     return call("DELETE", "/v1/stacks/" + name, new byte[0]);
   }
 
+  /** Gives the stack to the user, or to the admins if the name is empty. */
+  public ServerResponse setOwner(String name, String user) throws InterruptedException {
+    var change =
+        new StackOwners.Change(
+            Optional.of(user).filter(text -> !text.isEmpty()).map(UserName::new));
+    return call(
+        "PUT",
+        "/v1/stacks/" + name + "/owner",
+        JsonCodec.of(StackOwners.Change.class).write(change));
+  }
+
+  /** Swarm reports a stack that was deployed with docker, with one service. */
+  public void observeUnmanaged(String name, Map<String, String> labels) {
+    ServiceStatus service =
+        new ServiceStatus(
+            "nginx",
+            Optional.empty(),
+            Optional.empty(),
+            1,
+            1,
+            Rollout.STEADY,
+            Optional.empty(),
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(TraefikLabels.names(name + "_web", labels)));
+    StackStatus stack = new StackStatus(new TreeMap<>(Map.of(new ServiceName("web"), service)));
+    for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {
+      Fact<SwarmStatus> swarm =
+          status.cluster().map(all -> all.withStack(new StackName(name), stack));
+      cluster.observe(
+          status.node(), new Observation.Reachable(status.withCluster(swarm), List.of()));
+    }
+  }
+
   /** Returns the stack's state as the API reports it, or empty if it is not listed. */
   public Optional<StackList.State> state(String name) throws InterruptedException {
     return stack(name).map(StackList.Stack::state);
@@ -345,6 +384,6 @@ public final class StackApiFixture {
 
   private ServerResponse call(String method, RequestTarget target, byte[] body)
       throws InterruptedException {
-    return api.handle(new ServerRequest(method, target.path(), target.query(), body, client));
+    return api.handle(client.request(method, target.path(), target.query(), body));
   }
 }

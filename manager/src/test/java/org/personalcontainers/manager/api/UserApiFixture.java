@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -19,6 +20,7 @@ import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -140,6 +142,27 @@ public final class UserApiFixture {
     return ok(
         client,
         ApiEndpoints.CREATE_TOKEN.call(
-            new TokenList.CreateRequest(Optional.empty(), Optional.empty(), Optional.empty())));
+            new TokenList.CreateRequest(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())));
+  }
+
+  static ApiCall<?, TokenList.Created> tokenFor(
+      Optional<UserRole> role, String name, String... stacks) {
+    return ApiEndpoints.CREATE_TOKEN.call(
+        new TokenList.CreateRequest(
+            Optional.empty(),
+            role,
+            Optional.empty(),
+            Optional.of(name),
+            Optional.of(Stream.of(stacks).map(StackName::new).toList())));
+  }
+
+  /** Creates a token that is limited to the stacks. */
+  public Client limitedToken(Client client, String... stacks) throws InterruptedException {
+    return Client.of(ok(client, tokenFor(Optional.empty(), "ci", stacks)));
   }
 }

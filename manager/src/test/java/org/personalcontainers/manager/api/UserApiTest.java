@@ -326,7 +326,9 @@ class UserApiTest {
         new TokenList.CreateRequest(
             Optional.of(new UserName(user)),
             Optional.of(role),
-            Optional.of(Duration.ofDays(days).toSeconds())));
+            Optional.of(Duration.ofDays(days).toSeconds()),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   private static ApiCall<?, ?> removal(TokenList.Created token) {

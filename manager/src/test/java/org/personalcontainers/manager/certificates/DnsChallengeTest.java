@@ -20,6 +20,7 @@ import org.personalcontainers.core.acme.AcmeRequest;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.acme.DnsCredential;
 import org.personalcontainers.core.acme.SolverConfig;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.spec.DnsProvider;
 import org.personalcontainers.core.spec.DnsSpec;
@@ -32,6 +33,7 @@ import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.manager.stack.SecretRecord;
 import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.user.Caller;
 
 /** Tests DNS-01 orders with an in-memory store. */
 final class DnsChallengeTest {
@@ -51,7 +53,9 @@ final class DnsChallengeTest {
 
   private void storeToken(String value) {
     String base64 = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
-    SecretRecord record = SecretRecord.of(base64, cluster.now, "me", new Random(1));
+    SecretRecord record =
+        SecretRecord.of(
+            base64, cluster.now, new Caller("me", UserRole.ADMIN, "local"), new Random(1));
     cluster.leader().commit(1, List.of(record.write(TOKEN, DocumentWrite.ABSENT)));
   }
 

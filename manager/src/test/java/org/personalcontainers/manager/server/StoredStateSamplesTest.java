@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.api.StackOwners;
 import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.json.JsonCodec;
@@ -92,6 +93,7 @@ final class StoredStateSamplesTest {
           json("secret", SecretRecord.class),
           json("stack", StackRevision.class),
           text("stack-file", GzipCodec::decode),
+          json("stack-owners", StackOwners.class),
           json("stack-passwords", StackPasswords.Retained.class),
           json("ui-route", UiRoute.class),
           json("user", UserRecord.class),

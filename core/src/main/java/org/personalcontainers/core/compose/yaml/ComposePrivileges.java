@@ -1,12 +1,12 @@
 package org.personalcontainers.core.compose.yaml;
 
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
@@ -19,8 +19,10 @@ import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.ServicePort.Range;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.StackName;
@@ -31,9 +33,9 @@ import org.personalcontainers.core.spec.tree.KeyPath;
  * reads the rendered file, so variables are resolved, and keys that swarm does not support (such as
  * privileged, devices, pid and security_opt) have already been removed.
  *
- * @param protectedPaths directories on the cluster volumes that count as host paths
+ * @param directory the stack's directory on the cluster volume; empty if there is no such volume
  */
-public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> protectedPaths) {
+public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<HostPath> directory) {
   /** Marks the container for which the agent writes scrape targets and a client certificate. */
   public static final String PROMETHEUS_LABEL = "org.personalcontainers.prometheus";
 
@@ -51,9 +53,10 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> pr
   private static final Set<String> SAFE_MOUNT_TYPES = Set.of("volume", "bind", "tmpfs");
   private static final List<Range> INGRESS_PORTS = List.of(new Range(80, 80), new Range(443, 443));
 
-  public ComposePrivileges {
-    protectedPaths = List.copyOf(protectedPaths);
-  }
+  private static final String INGRESS_NETWORK = "proxy_traefik";
+
+  private static final Pattern NODE_LOCAL_REGISTRY =
+      Pattern.compile("((.*\\.)?localhost\\.?|(0|127|169\\.254)\\.[0-9.]+)(:[0-9]+)?");
 
   /** Returns one line for each privileged setting. An unreadable file counts as privileged. */
   public List<String> find(RenderedStack rendered) {
@@ -67,6 +70,10 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> pr
       ComposeNode node = root.descendant("services", service.name().value()).orElseThrow();
       Stream.of(
               options(node),
+              service.metadata().deployLabels().entrySet().stream()
+                  .flatMap(
+                      label -> TraefikLabels.privilege(label.getKey(), label.getValue()).stream()),
+              dnsNames(root, node, service),
               service.resources().mounts().stream().flatMap(mount -> mount(root, mount)),
               StackNetworks.used(service).stream().flatMap(key -> network(root, key)),
               service.resources().ports().stream().flatMap(ComposePrivileges::port),
@@ -78,19 +85,52 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> pr
     return found;
   }
 
-  /** Returns the host paths that the stack mounts. */
-  public static List<Path> bindSources(RenderedStack rendered) {
-    return ComposeYaml.parse("stack", rendered.compose(), VariableValues.NONE)
-            instanceof ComposeParseResult.Parsed(ComposeFile file, var _)
-        ? file.services().values().stream()
-            .flatMap(service -> service.resources().mounts().stream())
-            .flatMap(
-                mount ->
-                    mount instanceof ServiceMount.HostBind(String source, var _)
-                        ? normalize(source).stream()
-                        : Stream.empty())
-            .toList()
-        : List.of();
+  /**
+   * Returns what only an admin can add to an unprivileged stack: the cluster's networks other than
+   * that of the ingress, and registries on a node's own addresses.
+   */
+  public Set<String> shared(RenderedStack rendered) {
+    Set<String> found = new TreeSet<>();
+    for (RenderedServices services : RenderedServices.parse(rendered.compose()).stream().toList()) {
+      ComposeNode root = new ComposeNode(KeyPath.ROOT, services.file().document());
+      StackNetworks.used(services.file()).stream()
+          .flatMap(key -> externalNames(root, key))
+          .filter(name -> !name.equals(INGRESS_NETWORK))
+          .forEach(name -> found.add("network " + name));
+      services.images().values().stream()
+          .filter(image -> image.contains("/"))
+          .map(image -> image.substring(0, image.indexOf('/')).toLowerCase(Locale.ROOT))
+          .filter(host -> host.startsWith("[") || NODE_LOCAL_REGISTRY.matcher(host).matches())
+          .forEach(host -> found.add("registry " + host));
+    }
+    return found;
+  }
+
+  private static Stream<String> externalNames(ComposeNode root, ResourceName key) {
+    return root.descendant("networks", key.value()).filter(ComposePrivileges::isExternal).stream()
+        .flatMap(network -> names(network, key).stream());
+  }
+
+  /**
+   * Docker's DNS server gives these names to every container on a shared network, so they must not
+   * be those of hosts on the Internet, or the full names of other stacks' services.
+   */
+  private Stream<String> dnsNames(ComposeNode root, ComposeNode node, ComposeService service) {
+    return StackNetworks.used(service).stream()
+        .filter(key -> externalNames(root, key).findAny().isPresent())
+        .flatMap(
+            key ->
+                Stream.concat(
+                    Stream.concat(
+                        Stream.of(service.name().value()), text(node, "hostname").stream()),
+                    node.descendant("networks", key.value(), "aliases").stream()
+                        .flatMap(aliases -> aliases.items().stream())
+                        .flatMap(alias -> alias.text().stream())))
+        .filter(name -> !name.matches("[A-Za-z0-9-]+|" + stack + "_[\\w-]+"))
+        .map(
+            name ->
+                "the name %s on a shared network must have only letters, digits and hyphens, or start with %s_"
+                    .formatted(name, stack));
   }
 
   private static Stream<String> options(ComposeNode service) {
@@ -128,30 +168,20 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> pr
     return problem.map(text -> "volumes: " + text).stream();
   }
 
-  /** Returns the reason if only an admin can mount this host path. */
+  /**
+   * Returns the reason if only an admin can mount this host path. Docker follows symbolic links in
+   * a source. All allowed sources have the same parent, which no container of the stack can mount,
+   * so none of them can replace a source with a link. The pattern also excludes swarm's templates.
+   */
   public Optional<String> bind(String source) {
-    Optional<Path> path = normalize(source).filter(this::isOnClusterVolume);
-    if (path.isEmpty()) {
-      return Optional.of(source + " is a host path outside the cluster's volumes");
-    }
-    return protectedPaths.stream()
-        .filter(other -> other.startsWith(path.get()) || path.get().startsWith(other))
-        .findFirst()
-        .map(other -> source + " gives access to " + other + ", which is reserved for admins");
-  }
-
-  /** Swarm expands Go templates in a mount source, so such a path is unknown here. */
-  private static Optional<Path> normalize(String source) {
-    try {
-      return source.contains("{{") ? Optional.empty() : Optional.of(Path.of(source).normalize());
-    } catch (InvalidPathException e) {
-      return Optional.empty();
-    }
-  }
-
-  private boolean isOnClusterVolume(Path path) {
-    return spec.storage().volumes().values().stream()
-        .anyMatch(volume -> path.startsWith(volume.mount().value()));
+    return directory
+            .filter(own -> source.matches(Pattern.quote(own.value()) + "/(?!\\.\\.?/?$)[\\w.-]+/?"))
+            .isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            source
+                + " is not directly in "
+                + directory.map(HostPath::value).orElse("a stack directory"));
   }
 
   /** Docker reuses an existing volume with the options that it was created with. */
@@ -208,19 +238,30 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, List<Path> pr
   }
 
   /** Rendering turns the stack's own configs and secrets into external references too. */
-  private static Stream<String> grants(
+  private Stream<String> grants(
       ComposeNode root,
       String section,
       Set<ResourceName> keys,
       Map<ContentHashedName, SwarmConfigOrSecret> own) {
-    List<String> ownNames = own.keySet().stream().map(ContentHashedName::value).toList();
+    List<String> ownNames =
+        own.keySet().stream()
+            .filter(name -> name.isScopedTo(stack))
+            .map(ContentHashedName::value)
+            .toList();
     return keys.stream()
         .filter(
             key ->
                 root.descendant(section, key.value())
                     .filter(node -> ownNames.containsAll(names(node, key)))
                     .isEmpty())
-        .map(key -> section + ": " + key + " is neither part of this stack nor a cluster secret");
+        .map(
+            key ->
+                section
+                    + ": "
+                    + key
+                    + " is external and no cluster secret, or its name does not start with "
+                    + stack
+                    + "_");
   }
 
   private static boolean isExternal(ComposeNode node) {

@@ -263,4 +263,13 @@ public final class ComposeYaml {
       Set<SecretName> clusterSecrets) {
     return new ComposeRenderer(stack, files, clusterSecrets, file.values()).render(file);
   }
+
+  /** Drops NET_RAW, with which a container can spoof ARP and read its neighbors' traffic. */
+  public static ComposeFile withoutRawSockets(ComposeFile file) {
+    return file.with(
+        YamlTreeEdits.mapServices(
+            file.document(),
+            (_, service) -> YamlTreeEdits.withItem(service, "cap_drop", "NET_RAW")),
+        file.services());
+  }
 }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +19,7 @@ import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
@@ -38,15 +39,21 @@ class ComposePrivilegesTest {
       delimiter = '|',
       textBlock =
           """
-          volumes: [/var/run/docker.sock:/s] | | /var/run/docker.sock is a host path
-          volumes: ["/run/personal-containers/ingress:/s:ro"] | | ingress is a host path
-          volumes: [/opt/docker/../../etc:/s] | | etc is a host path
-          volumes: [/opt/docker2/x:/s] | | /opt/docker2/x is a host path
-          volumes: [{type: bind, source: /, target: /s}] | | / is a host path
-          volumes: ["/opt/docker/{{.Service.Labels.up}}:/s"] | | is a host path
-          volumes: ["${DIR}:/s"] | | /etc is a host path
-          volumes: [/opt/docker:/s] | | gives access to /opt/docker/private
-          volumes: [/opt/docker//x/../private/a:/s] | | gives access to /opt/docker/private
+          volumes: [/var/run/docker.sock:/s] | | /var/run/docker.sock
+          volumes: [/opt/docker/services/blog/..:/s] | | blog/..
+          volumes: [/opt/docker/services/blog/./:/s] | | blog/./
+          volumes: [/opt/docker/services/blog/:/s] | | services/blog/
+          volumes: [/opt/docker/services/blog/a/link/../../b:/s] | | link
+          volumes: [/opt/docker/services/blog2/x:/s] | | blog2
+          volumes: [{type: bind, source: /, target: /s}] | | volumes: /
+          volumes: ["/opt/docker/services/blog/{{.Service.Labels.up}}:/s"] | | .Service
+          volumes: ["${DIR}:/s"] | | /etc
+          volumes: [/opt/docker/private:/s] | | /opt/docker/private
+          networks: {proxy_traefik: {aliases: [smtp.example.org]}} | networks: {proxy_traefik: {external: true}} | smtp.example.org
+          networks: {proxy_traefik: {aliases: [tracing_jaeger]}} | networks: {proxy_traefik: {external: true}} | tracing_jaeger
+          hostname: "{{.Service.Labels.x}}" | networks: {default: {external: true, name: proxy_traefik}} | .Service
+          configs: [c] | configs: {c: {content: a, name: monitoring_rules}} | configs: c
+          deploy: {labels: [traefik.tcp.routers.a.tls]} | | traefik.tcp
           volumes: [{type: npipe, source: /etc, target: /s}] | | type npipe
           volumes: [d:/s] | volumes: {d: {driver_opts: {type: none, o: bind, device: /}}} | d has a driver
           volumes: [d:/s] | volumes: {d: {driver: sshfs}} | d has a driver
@@ -83,7 +90,7 @@ class ComposePrivilegesTest {
       delimiter = '|',
       textBlock =
           """
-          volumes: [/opt/docker/services/blog/:/a, /b, d:/c] | volumes: {d: {}}
+          volumes: [/opt/docker/services/blog/data/:/a, /b, d:/c] | volumes: {d: {}}
           tmpfs: [/tmp] |
           networks: [proxy_traefik, n] | networks: {proxy_traefik: {external: true}, n: {driver_opts: {encrypted: ""}}}
           sysctls: {net.core.somaxconn: 1024} |
@@ -121,7 +128,9 @@ class ComposePrivilegesTest {
     ClusterSpec spec =
         assertInstanceOf(ClusterSpecResult.Valid.class, ClusterYaml.parse("cluster.yml", CLUSTER))
             .spec();
-    return new ComposePrivileges(spec, STACK, List.of(Path.of("/opt/docker/private"))).find(stack);
+    return new ComposePrivileges(
+            spec, STACK, Optional.of(new HostPath("/opt/docker/services/blog")))
+        .find(stack);
   }
 
   private static RenderedStack render(String service, String topLevel) {

@@ -1,0 +1,125 @@
+package org.personalcontainers.core.compose;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds what the Traefik labels of a service can affect outside that service. HAProxy reads a
+ * subset of the same labels. Traefik ignores the case of names and options.
+ */
+public final class TraefikLabels {
+  private static final Pattern DEFINITION =
+      Pattern.compile("traefik\\.\\w+\\.(router|service|middleware)s\\.([^.\\[]+).*");
+  private static final Pattern REFERENCE =
+      Pattern.compile(
+          "traefik\\.\\w+\\.\\w+\\.[^.]+(?:\\.chain|\\.errors)?\\.(service|middleware)s?");
+  private static final Pattern HOSTS = Pattern.compile("host(?:sni|header)?\\s*\\(([^()]*)\\)");
+  private static final Pattern QUOTED = Pattern.compile("[`\"]([^`\"]+?)\\.*[`\"]");
+
+  /** Omits TCP and UDP, and the options that name a file, a server's URL or a transport. */
+  private static final Pattern SAFE_LABEL =
+      Pattern.compile(
+          """
+          traefik\\.(enable | (swarm|docker)\\.(network|lbswarm) | http\\.(
+            routers\\.NAME\\.(rule | entrypoints | priority | service | middlewares | tls
+              | tls\\.(certresolver | domains\\[\\d+]\\.(main|sans)) | observability\\.NAME)
+            | services\\.NAME\\.loadbalancer\\.(server\\.(port|scheme) | passhostheader | strategy
+              | (sticky | healthcheck | responseforwarding)\\.OPTION)
+            | middlewares\\.NAME\\.(compress | contenttype | chain\\.middlewares
+              | errors\\.(status|service|query) | ratelimit\\.(average|period|burst)
+              | (basic|digest)auth\\.(users|realm|headerfield|removeheader)
+              | forwardauth\\.(address | trustforwardheader | auth\\w+)
+              | (addprefix | buffering | circuitbreaker | compress | headers | inflightreq | retry
+                | ip(allow|white)list | ratelimit\\.sourcecriterion | redirect(regex|scheme)
+                | (replacepath|stripprefix)(regex)?)\\.OPTION)))
+          """
+              .replace("NAME", "[\\w-]+")
+              .replace("OPTION", "[\\w.-]+"),
+          Pattern.COMMENTS);
+
+  /** A matcher of a rule. The first group is set if it matches one literal host name. */
+  private static final Pattern MATCHER =
+      Pattern.compile(
+          "(Host\\((?:`[\\w.-]+`|\"[\\w.-]+\")\\))|\\w+\\((?:`[^`]*`|\"[^\"\\\\]*\"|[, ])*+\\)");
+
+  /** Host names (H), optionally narrowed by other matchers (M). && binds more tightly than ||. */
+  private static final String TERM = "(?:H|\\(H(?:\\|\\|H)*+\\))(?:&&!?(?:[HM]|\\([HM!&|]+\\)))*+";
+
+  private static final Pattern BOUND_TO_HOSTS =
+      Pattern.compile("(?:%1$s|\\(%1$s\\))(?:\\|\\|(?:%1$s|\\(%1$s\\)))*+".formatted(TERM));
+
+  private TraefikLabels() {}
+
+  /**
+   * Returns the host names, and the routers, services and middlewares that the labels define or
+   * refer to, each with its kind.
+   */
+  public static SortedSet<String> names(String swarmService, Map<String, String> labels) {
+    SortedSet<String> names = new TreeSet<>();
+    labels.forEach((label, value) -> addNames(names, lowerCase(label), lowerCase(value)));
+    if (!names.isEmpty()
+        && labels.keySet().stream().noneMatch(label -> lowerCase(label).contains(".routers."))) {
+      // Traefik creates a router for a service that defines none.
+      names.add("Traefik router " + lowerCase(swarmService).replaceAll("[^a-z0-9]+", "-"));
+    }
+    return names;
+  }
+
+  private static void addNames(Set<String> names, String label, String value) {
+    Matcher definition = DEFINITION.matcher(label);
+    if (definition.matches()) {
+      names.add("Traefik " + definition.group(1) + " " + definition.group(2));
+    }
+    Matcher reference = REFERENCE.matcher(label);
+    if (reference.matches()) {
+      references(value).forEach(name -> names.add("Traefik " + reference.group(1) + " " + name));
+    }
+    if (definition.matches() && label.endsWith(".rule")) {
+      HOSTS
+          .matcher(value)
+          .results()
+          .flatMap(hosts -> QUOTED.matcher(hosts.group(1)).results())
+          .forEach(host -> names.add("host name " + host.group(1)));
+    }
+  }
+
+  private static Stream<String> references(String list) {
+    return Stream.of(list.split(",", -1))
+        .map(name -> name.strip().replaceFirst("@swarm$", ""))
+        .filter(name -> !name.isEmpty());
+  }
+
+  /** Returns the reason if only an admin's stack can have this label. */
+  public static Optional<String> privilege(String name, String value) {
+    String label = lowerCase(name);
+    if (!label.startsWith("traefik.")) {
+      return Optional.empty();
+    }
+    if (!SAFE_LABEL.matcher(label).matches()) {
+      return Optional.of(name + " can affect other stacks or read the ingress's files");
+    }
+    if (REFERENCE.matcher(label).matches()
+        && !references(value).allMatch(other -> other.matches("[\\w-]+"))) {
+      return Optional.of(name + " refers to an object of the ingress itself");
+    }
+    return label.matches("traefik\\.http\\.routers\\.[^.]+\\.rule") && !isBoundToHosts(value)
+        ? Optional.of(name + " must have the form Host(`NAME`), optionally followed by && ...")
+        : Optional.empty();
+  }
+
+  private static boolean isBoundToHosts(String rule) {
+    String shape = MATCHER.matcher(rule).replaceAll(found -> found.group(1) == null ? "M" : "H");
+    return BOUND_TO_HOSTS.matcher(shape.replaceAll("\\s", "")).matches();
+  }
+
+  private static String lowerCase(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+}
