@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
@@ -118,18 +119,7 @@ public record Ledger(
   Ledger withoutLostNode(NodeName node) {
     TreeSet<NodeName> updated = new TreeSet<>(lostNodes());
     updated.remove(node);
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        peers,
-        ranges,
-        volumes,
-        approvals,
-        removed,
-        operations,
-        storageTls,
-        Optional.of(updated));
+    return copy(next -> next.lost = Optional.of(updated));
   }
 
   /** Records that the operator has removed the node, which also ends its access to storage. */
@@ -163,18 +153,7 @@ public record Ledger(
   }
 
   public Ledger with(StorageTlsRecord record) {
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        peers,
-        ranges,
-        volumes,
-        approvals,
-        removed,
-        operations,
-        Optional.of(record),
-        lost);
+    return copy(next -> next.storageTls = Optional.of(record));
   }
 
   /**
@@ -205,18 +184,7 @@ public record Ledger(
             record instanceof VolumeRecord.Local local
                 ? withDirectoriesPending(node, local)
                 : record);
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        peers,
-        ranges,
-        updated,
-        approvals,
-        removed,
-        operations,
-        storageTls,
-        lost);
+    return copy(next -> next.volumes = updated);
   }
 
   private static VolumeRecord withDirectoriesPending(NodeName node, VolumeRecord.Local local) {
@@ -227,66 +195,26 @@ public record Ledger(
   }
 
   private Ledger with(long newRevision, SortedSet<NodeName> newRemoved) {
-    return new Ledger(
-        cluster,
-        newRevision,
-        swarm,
-        peers,
-        ranges,
-        volumes,
-        approvals,
-        Optional.of(newRemoved),
-        operations,
-        storageTls,
-        lost);
+    return copy(
+        next -> {
+          next.revision = newRevision;
+          next.removed = Optional.of(newRemoved);
+        });
   }
 
   Ledger with(SwarmRecord record) {
-    return new Ledger(
-        cluster,
-        revision,
-        record,
-        peers,
-        ranges,
-        volumes,
-        approvals,
-        removed,
-        operations,
-        storageTls,
-        lost);
+    return copy(next -> next.swarm = record);
   }
 
   Ledger with(NodeName node, PeerId id) {
     TreeMap<NodeName, PeerId> updated = new TreeMap<>(peers);
     updated.put(node, id);
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        updated,
-        ranges,
-        volumes,
-        approvals,
-        removed,
-        operations,
-        storageTls,
-        lost);
+    return copy(next -> next.peers = updated);
   }
 
   Ledger withoutPeer(NodeName node) {
     SortedMap<NodeName, PeerId> updated = SortedCopies.without(peers, node);
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        updated,
-        ranges,
-        volumes,
-        approvals,
-        removed,
-        operations,
-        storageTls,
-        lost);
+    return copy(next -> next.peers = updated);
   }
 
   /** Returns whether a Gluster volume has a brick on the node, or is about to get one. */
@@ -307,65 +235,21 @@ public record Ledger(
     inner.put(node, range);
     TreeMap<NetworkName, SortedMap<NodeName, Subnet>> updated = new TreeMap<>(ranges);
     updated.put(network, SortedCopies.copy(inner));
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        peers,
-        updated,
-        volumes,
-        approvals,
-        removed,
-        operations,
-        storageTls,
-        lost);
+    return copy(next -> next.ranges = updated);
   }
 
   Ledger with(VolumeName volume, VolumeRecord record) {
     TreeMap<VolumeName, VolumeRecord> updated = new TreeMap<>(volumes);
     updated.put(volume, record);
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        peers,
-        ranges,
-        updated,
-        approvals,
-        removed,
-        operations,
-        storageTls,
-        lost);
+    return copy(next -> next.volumes = updated);
   }
 
   Ledger without(VolumeName volume) {
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        peers,
-        ranges,
-        SortedCopies.without(volumes, volume),
-        approvals,
-        removed,
-        operations,
-        storageTls,
-        lost);
+    return copy(next -> next.volumes = SortedCopies.without(volumes, volume));
   }
 
   public Ledger with(Operations updated) {
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        peers,
-        ranges,
-        volumes,
-        approvals,
-        removed,
-        updated,
-        storageTls,
-        lost);
+    return copy(next -> next.operations = updated);
   }
 
   /** Adds the operator's approval of one step. */
@@ -386,18 +270,7 @@ public record Ledger(
   }
 
   private Ledger withApprovals(SortedSet<ApprovalId> newApprovals) {
-    return new Ledger(
-        cluster,
-        revision,
-        swarm,
-        peers,
-        ranges,
-        volumes,
-        newApprovals,
-        removed,
-        operations,
-        storageTls,
-        lost);
+    return copy(next -> next.approvals = newApprovals);
   }
 
   /** Returns the bricks that were created by hand and are still part of a volume. */
@@ -410,5 +283,36 @@ public record Ledger(
                     : Stream.empty())
         .filter(brick -> brick.adoptedPath().isPresent())
         .toList();
+  }
+
+  private Ledger copy(Consumer<Components> change) {
+    Components next = new Components();
+    change.accept(next);
+    return new Ledger(
+        cluster,
+        next.revision,
+        next.swarm,
+        next.peers,
+        next.ranges,
+        next.volumes,
+        next.approvals,
+        next.removed,
+        next.operations,
+        next.storageTls,
+        next.lost);
+  }
+
+  /** The components of a modified copy. */
+  private final class Components {
+    private long revision = revision();
+    private SwarmRecord swarm = swarm();
+    private SortedMap<NodeName, PeerId> peers = peers();
+    private SortedMap<NetworkName, SortedMap<NodeName, Subnet>> ranges = ranges();
+    private SortedMap<VolumeName, VolumeRecord> volumes = volumes();
+    private SortedSet<ApprovalId> approvals = approvals();
+    private Optional<SortedSet<NodeName>> removed = removed();
+    private Operations operations = operations();
+    private Optional<StorageTlsRecord> storageTls = storageTls();
+    private Optional<SortedSet<NodeName>> lost = lost();
   }
 }
