@@ -25,7 +25,7 @@ final class SplitBrainDrill implements Drill {
       done
       """;
 
-  /** The versions on pi3 are the newest. */
+  /** The versions on pi3 are the newest, and its heal index lacks one file. */
   private static final String DIVERGE =
       """
       cd conflicts
@@ -34,6 +34,7 @@ final class SplitBrainDrill implements Drill {
       side=original
       if [ $(hostname) = pi3 ]; then
         side=pi3
+        sed -i "/$(gfid app.yml)/d" /run/drill-diverged
         for file in names/file names/odd*; do hostname >> "$file"; new_gfid "$file"; done
       fi
       mkdir names/tree; echo $side > names/tree/file

@@ -38,6 +38,11 @@ record SplitBrainFinder(List<Report> reports) {
 
   private record Located(Report report, Copy copy) {}
 
+  /** Returns the files and directories that any brick has reported. */
+  List<Gfid> files() {
+    return List.copyOf(byGfid().keySet());
+  }
+
   /** Returns the files and directories of which Gluster can use no copy as the source. */
   List<Gfid> withoutSource() {
     return byGfid().entrySet().stream()

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.SplitBrainList;
@@ -164,11 +165,21 @@ public record SplitBrainService(ApiContext context) {
     return directories;
   }
 
-  /** Reads the heal indexes, and then all copies of the files that have no source. */
+  /**
+   * Reads the heal indexes, and then every brick's copy of the files in them, because a brick's own
+   * index can lack a file. The last read gives its limited size to the files that have no source.
+   */
   private Inspection inspect(VolumeName volume) throws InterruptedException {
     PlanningInput input = new VolumeHealService(context).observeOnline(volume);
     List<Report> indexes = read(input, volume, List.of());
-    List<Gfid> files = new SplitBrainFinder(indexes).withoutSource();
+    List<Gfid> files =
+        new SplitBrainFinder(indexes)
+            .files().stream()
+                .gather(Gatherers.windowFixed(BrickFileReport.MAX_FILES))
+                .flatMap(
+                    batch ->
+                        new SplitBrainFinder(read(input, volume, batch)).withoutSource().stream())
+                .toList();
     List<Report> reports =
         files.isEmpty()
             ? indexes

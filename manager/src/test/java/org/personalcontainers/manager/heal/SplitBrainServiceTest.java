@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ class SplitBrainServiceTest {
   private static final List<String> NODES = List.of("pi1", "pi2", "pi3");
 
   private final Map<String, List<Copy>> bricks = new HashMap<>();
+  private final Set<String> emptyIndexes = new HashSet<>();
   private ApiFixture api = ApiFixture.of("nothing-to-do");
   private long freeBytes = 1000;
 
@@ -62,7 +65,7 @@ class SplitBrainServiceTest {
             .filter(
                 copy ->
                     query.files().isEmpty()
-                        ? !copy.outdated().isEmpty()
+                        ? !copy.outdated().isEmpty() && !emptyIndexes.contains(node.name().value())
                         : query.files().contains(copy.parent().orElse(copy.gfid())))
             .toList(),
         true);
@@ -145,6 +148,14 @@ class SplitBrainServiceTest {
     add("pi2", "/outdated", 1, ChangeType.DATA, "pi1", "pi3");
 
     assertEquals(List.of("/data DATA 3", "/mode METADATA 3"), list());
+  }
+
+  @Test
+  void findsFileThatIsMissingFromHealIndexes() throws InterruptedException {
+    diverge("/data", ChangeType.DATA, 1, 2, 3);
+    emptyIndexes.addAll(List.of("pi2", "pi3"));
+
+    assertEquals(List.of("/data DATA 3"), list());
   }
 
   @Test
