@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
@@ -21,6 +22,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
+import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.transport.http.RequestHandler;
@@ -32,6 +34,7 @@ final class NodeReplaceTest {
       "warning: this step can destroy data: pi2: replace brick /gluster/volumes/docker/brick.1 ";
 
   @TempDir Path directory;
+  private final AtomicBoolean loseResponse = new AtomicBoolean();
 
   @Test
   void promptsForBrickReplacement() throws IOException {
@@ -64,6 +67,20 @@ final class NodeReplaceTest {
     }
   }
 
+  /** Revoking the old key makes the managers reconnect, which can interrupt the response. */
+  @Test
+  void succeedsIfResponseOfLeaderIsLost() throws IOException {
+    loseResponse.set(true);
+    try (CliFixture fixture = withPendingNode("nothing-to-do", new NodeName("pi2"))) {
+      fixture.variables().remove("PCCTL_NO_RETRY");
+
+      CliResult result = fixture.run("node", "replace", "pi2", "--yes");
+
+      assertEquals(ExitCode.SUCCESS, result.code(), result.toString());
+      assertFalse(loseResponse.get());
+    }
+  }
+
   /** Loads the golden plan scenario, but the node is unreachable until it is replaced. */
   private CliFixture withPendingNode(String folder, NodeName node) throws IOException {
     ApiFixture apiFixture = ApiFixture.of(folder);
@@ -87,7 +104,9 @@ final class NodeReplaceTest {
           }
           if (request.path().endsWith("/replace")) {
             cluster.observe(node, new Observation.Reachable(blank, List.of()));
-            return ServerResponse.noContent();
+            return loseResponse.getAndSet(false)
+                ? ApiException.unknownOutcome("interrupted", request.path()).toResponse()
+                : ServerResponse.noContent();
           }
           return api.handle(request);
         };

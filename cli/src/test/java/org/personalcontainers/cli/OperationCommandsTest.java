@@ -41,6 +41,7 @@ import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
@@ -90,7 +91,7 @@ final class OperationCommandsTest {
         () -> {
           for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {
             List<JobReport> jobs =
-                status.jobs().stream().map(job -> new JobReport(job.id(), result)).toList();
+                status.jobs().stream().map(job -> new JobReport(job.id(), result, false)).toList();
             cluster.observe(
                 status.node(),
                 new Observation.Reachable(
@@ -107,6 +108,23 @@ final class OperationCommandsTest {
     CliResult result = fixture.run(command.split(" "));
     assertEquals(code, result.code(), result.toString());
     assertTrue((result.out() + result.err()).contains(text), result.toString());
+  }
+
+  /** The bricks already match the spec, so only the mount units are left. */
+  @Test
+  void brickChangeFailsIfMountUnitIsNotUpdated() {
+    OperationTask task = new OperationTask.ChangeBricks(DOCKER, List.of());
+    cluster.change(StateChangeRequest.writing(new LedgerEntry.OperationStarted(task)));
+    finishJobsWith(new JobStatus.Failed("the disk is read-only"));
+    expect("operation show 1 --watch", ExitCode.FAILURE, "the disk is read-only");
+
+    finishJobsWith(new JobStatus.Succeeded(""));
+    assertEquals(ExitCode.SUCCESS, fixture.run("operation", "retry", "1", "--yes").code());
+    assertEquals(ExitCode.SUCCESS, fixture.run("cluster", "status", "--watch").code());
+
+    assertEquals(
+        List.of(Operation.State.FAILED, Operation.State.SUCCEEDED),
+        ledger().operations().all().stream().map(Operation::state).toList());
   }
 
   @Test

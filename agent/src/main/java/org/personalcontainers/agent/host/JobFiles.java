@@ -15,6 +15,7 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.step.Impact;
 
 /**
  * The files through which the agent and a background job communicate. Only the result survives a
@@ -59,6 +60,13 @@ public final class JobFiles {
   public BackgroundJob input(JobId id) throws IOException {
     return read(INPUTS + id, BackgroundJob.class)
         .orElseThrow(() -> new NoSuchFileException(INPUTS + id));
+  }
+
+  /** Returns false once the job has stopped. */
+  boolean isDisruptive(JobId id) throws IOException {
+    return read(INPUTS + id, BackgroundJob.class)
+        .filter(job -> Impact.of(job) == Impact.DISRUPTIVE)
+        .isPresent();
   }
 
   Optional<JobStatus> progress(JobId id) throws IOException {

@@ -63,7 +63,8 @@ final class MachineInspector {
         interfaces.names(),
         ResolvConf.nameServers(files),
         ipvs(),
-        Optional.of(ipsec()));
+        Optional.of(ipsec()),
+        files.read("/proc/sys/kernel/random/boot_id").map(String::strip));
   }
 
   private long memory() throws IOException {

@@ -48,9 +48,13 @@ final class SystemdJobs {
     List<JobReport> reports = new ArrayList<>();
     for (JobId id : jobs.list()) {
       try {
-        status(id).ifPresent(status -> reports.add(new JobReport(id, status)));
+        Optional<JobStatus> status = status(id);
+        if (status.isPresent()) {
+          boolean running = status.get() instanceof JobStatus.Running;
+          reports.add(new JobReport(id, status.get(), running && jobs.isDisruptive(id)));
+        }
       } catch (IOException e) {
-        reports.add(new JobReport(id, new JobStatus.Failed(IoErrorText.of(e))));
+        reports.add(new JobReport(id, new JobStatus.Failed(IoErrorText.of(e)), false));
       }
     }
     return reports;

@@ -54,6 +54,17 @@ class MachineInspectorTest {
   }
 
   @Test
+  void reportsBootIdOfRunningKernel() throws IOException {
+    assertEquals(Optional.empty(), inspect().bootId());
+
+    Path kernel = Path.of("/proc/sys/kernel/random");
+    Files.createSymbolicLink(root.resolve("proc/sys/kernel/random"), kernel);
+
+    assertEquals(
+        Files.readAllLines(kernel.resolve("boot_id")).stream().findFirst(), inspect().bootId());
+  }
+
+  @Test
   void reportsMemoryAndDisks() throws IOException {
     HostPath docker = new HostPath("/var/lib/docker");
     HostPath bricks = new HostPath("/gluster/volumes/docker");

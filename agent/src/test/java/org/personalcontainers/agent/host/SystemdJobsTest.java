@@ -1,8 +1,10 @@
 package org.personalcontainers.agent.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,6 +75,18 @@ class SystemdJobsTest {
     assertEquals(List.of(new JobStatus.Succeeded("é")), states());
     jobs().remove(ID);
     assertEquals(List.of(), states());
+  }
+
+  @Test
+  void reportsDisruptiveJobUntilItEnds() throws IOException {
+    startUnit();
+    assertFalse(jobs().observe().getFirst().disrupting());
+
+    new JobFiles(root).writeInput(ID, new BackgroundJob.RestartGlusterd());
+    assertTrue(jobs().observe().getFirst().disrupting());
+
+    new JobFiles(root).writeResult(ID, new JobStatus.Succeeded(""));
+    assertFalse(jobs().observe().getFirst().disrupting());
   }
 
   @Test

@@ -397,6 +397,7 @@ public final class ApiEndpoints {
               "Replace a member with the pending node of the same name; 409 while the member is"
                   + " reachable")
           .role(ADMIN)
+          .idempotent()
           .parameters(NODE, FINGERPRINT)
           .returns(NoBody.class);
   public static final ApiEndpoint<NoBody, NodeReplacementResult> REPLACE_NODE_WITH =

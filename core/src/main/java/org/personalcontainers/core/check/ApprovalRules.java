@@ -15,7 +15,7 @@ final class ApprovalRules {
   }
 
   void check(Step step) {
-    if (!step.impact().needsApproval()) {
+    if (!step.needsApproval()) {
       return;
     }
     ApprovalId required = ApprovalIds.idFor(step, context.ledger().revision());

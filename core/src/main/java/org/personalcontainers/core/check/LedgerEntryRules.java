@@ -41,11 +41,11 @@ final class LedgerEntryRules {
           context
               .ledger()
               .operations()
-              .conflictWith(task)
+              .conflictWith(task.scope())
               .ifPresent(other -> createdTwice(step, "operation " + other.id() + " is running"));
       case LedgerEntry.OperationFinished finished -> requireRunning(step, finished.id());
       case LedgerEntry.OperationApproved approved -> requireRunning(step, approved.id());
-      case LedgerEntry.VolumeDeleted deleted -> {} // See OperationRules.
+      case LedgerEntry.VolumeDeleted _, LedgerEntry.NodeReplaced _ -> {} // See OperationRules.
       case LedgerEntry.SwarmPending pending -> {
         if (!(context.ledger().swarm() instanceof SwarmRecord.NotCreated)) {
           createdTwice(step, "the swarm is already recorded as " + context.ledger().swarm());

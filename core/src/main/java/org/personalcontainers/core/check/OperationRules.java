@@ -1,9 +1,11 @@
 package org.personalcontainers.core.check;
 
+import java.util.Optional;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -13,14 +15,19 @@ import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
 
 /**
- * Checks that jobs run only for running operations, and that only an approved operation deletes a
- * volume.
+ * Checks that jobs run only for running operations, that destructive jobs run only for approved
+ * ones, and that only an operation deletes a volume or removes a node.
  */
 record OperationRules(ValidationContext context, ViolationCollector violations) {
   void check(Step step) {
-    if (step instanceof HostStep.StartJob start
-        && !context.ledger().operations().isRunning(start.id().operation())) {
-      violations.add(PlanInvariant.NOT_IN_LEDGER, step, "the operation is not running");
+    if (step instanceof HostStep.StartJob start) {
+      Optional<Operation> operation =
+          context.ledger().operations().get(start.id().operation()).filter(Operation::isRunning);
+      if (operation.isEmpty()) {
+        violations.add(PlanInvariant.NOT_IN_LEDGER, step, "the operation is not running");
+      } else if (start.impact().needsApproval() && !operation.get().approved()) {
+        violations.add(PlanInvariant.UNAPPROVED, step, "the operation is not approved");
+      }
     }
     switch (step) {
       case HostStep.StartJob(_, _, BackgroundJob.UnmountVolume job) ->
@@ -32,7 +39,20 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
           requireDeleted(step, volume);
       case HostStep.StartJob(_, JobId id, BackgroundJob.OverwriteVersions job) ->
           new SplitBrainRules(context, violations).check(step, id, job);
+      case WriteLedger(LedgerEntry.NodeReplaced replaced) -> requireReplaced(step, replaced);
       default -> {}
+    }
+  }
+
+  private void requireReplaced(Step step, LedgerEntry.NodeReplaced entry) {
+    OperationScope scope = new OperationScope.OfNode(entry.oldNode());
+    if (context.ledger().operations().running().stream()
+        .noneMatch(
+            running -> running.id().equals(entry.id()) && running.task().scope().equals(scope))) {
+      violations.add(PlanInvariant.NOT_IN_LEDGER, step, "no operation replaces the node");
+    }
+    if (context.ledger().hasBrickOn(entry.oldNode())) {
+      violations.add(PlanInvariant.BRICK_MAY_HOLD_DATA, step, "the node still has a brick");
     }
   }
 

@@ -7,18 +7,14 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
-import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.Step;
 
-/** Checks that versions of files are overwritten only with an approval and after they are saved. */
+/** Checks that versions of files are overwritten only after they are saved. */
 record SplitBrainRules(ValidationContext context, ViolationCollector violations) {
   void check(Step step, JobId id, BackgroundJob.OverwriteVersions job) {
-    if (context.ledger().operations().get(id.operation()).filter(Operation::approved).isEmpty()) {
-      violations.add(PlanInvariant.UNAPPROVED, step, "the operation is not approved");
-    }
     List<NodeName> copies = dataNodes(job.volume());
     if (!job.files().stream().allMatch(file -> copies.contains(file.keep()))) {
       violations.add(PlanInvariant.PRECONDITION_NOT_MET, step, "a chosen node has no full copy");

@@ -69,7 +69,9 @@ final class UnmanagedResourceRules {
   /** A created resource is recorded even if it has been deleted from the spec in the meantime. */
   private void checkEntry(Step step, LedgerEntry entry) {
     switch (entry) {
-      case LedgerEntry.OperationApproved _, LedgerEntry.VolumeDeleted _ -> {}
+      case LedgerEntry.OperationApproved _,
+          LedgerEntry.NodeReplaced _,
+          LedgerEntry.VolumeDeleted _ -> {}
       case LedgerEntry.OperationStarted _, LedgerEntry.OperationFinished _ -> {}
       case LedgerEntry.SwarmPending(NodeName name) -> requireNode(step, name);
       case LedgerEntry.SwarmMoved moved -> requireNode(step, moved.to());

@@ -33,6 +33,12 @@ public sealed interface LedgerEntry {
   record OperationFinished(OperationId id, Operation.State state, Optional<String> message)
       implements LedgerEntry {}
 
+  /**
+   * Removes the old node from the cluster and ends its replacement. The leader commits the spec
+   * without that node together with this entry.
+   */
+  record NodeReplaced(OperationId id, NodeName oldNode, String message) implements LedgerEntry {}
+
   record SwarmPending(NodeName node) implements LedgerEntry {}
 
   /**

@@ -35,6 +35,11 @@ public final class LedgerWriter {
       case LedgerEntry.OperationFinished(var id, var state, var message) ->
           updateOperation(
               ledger, id, running -> running.finished(state, message, ledger.revision()));
+      case LedgerEntry.NodeReplaced(var id, var old, var message) ->
+          write(
+              ledger.withNodeRemoved(old),
+              new LedgerEntry.OperationFinished(
+                  id, Operation.State.SUCCEEDED, Optional.of(message)));
       case LedgerEntry.SwarmPending pending -> recordSwarmPending(ledger, pending);
       case LedgerEntry.SwarmMoved moved -> moveSwarm(ledger, moved);
       case LedgerEntry.SwarmAbandoned abandoned -> abandonSwarm(ledger, abandoned);
@@ -65,7 +70,7 @@ public final class LedgerWriter {
   private static Outcome startOperation(Ledger ledger, OperationTask task) {
     Operations operations = ledger.operations();
     return operations
-        .conflictWith(task)
+        .conflictWith(task.scope())
         .map(other -> rejected("operation " + other.id() + " is still running"))
         .orElseGet(
             () ->

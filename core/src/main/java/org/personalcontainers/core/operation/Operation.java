@@ -50,6 +50,20 @@ public record Operation(
         .orElse(PlanSubject.Kind.OPERATION.named(id));
   }
 
+  /**
+   * Returns whether this operation makes an earlier one irrelevant: it repeats its task, or has
+   * deleted its volume. The work of an approved operation may have destroyed data, so an attempt
+   * that was never approved does not supersede it.
+   */
+  boolean supersedes(Operation earlier) {
+    boolean succeeded = state == State.SUCCEEDED;
+    return id.compareTo(earlier.id) > 0
+        && task.scope().equals(earlier.task.scope())
+        && (task.isLike(earlier.task)
+            ? succeeded || approved || !earlier.approved
+            : succeeded && task instanceof OperationTask.DeleteVolume);
+  }
+
   public JobId job(String name) {
     return new JobId(id, name);
   }

@@ -18,15 +18,39 @@ public sealed interface OperationTask {
   /** Returns an imperative phrase, such as "delete volume media". */
   String description();
 
-  /** Returns the volume that it works on. At most one operation runs per volume. */
-  Optional<VolumeName> volume();
+  default OperationScope scope() {
+    return switch (this) {
+      case HealFiles task -> new OperationScope.OfVolume(task.name());
+      case ResolveSplitBrain task -> new OperationScope.OfVolume(task.name());
+      case DeleteVolume task -> new OperationScope.OfVolume(task.name());
+      case ReplicateVolume task -> new OperationScope.OfVolume(task.name());
+      case ChangeBricks task -> new OperationScope.OfVolume(task.name());
+      case ReplaceNode task -> new OperationScope.OfNode(task.oldNode());
+      case SwitchStorageTls _, RecoverCluster _ -> new OperationScope.OfCluster();
+    };
+  }
 
-  /** Returns whether the user can cancel it. Canceling stops its jobs and undoes nothing. */
-  boolean cancelable();
+  /** Returns the volume, if that is the scope. */
+  default Optional<VolumeName> volume() {
+    return scope() instanceof OperationScope.OfVolume(VolumeName name)
+        ? Optional.of(name)
+        : Optional.empty();
+  }
 
-  /** Returns whether it can still be canceled, for a task that can only be canceled early. */
+  /** Returns whether the other task has the same type and scope. */
+  default boolean isLike(OperationTask other) {
+    return getClass().equals(other.getClass()) && scope().equals(other.scope());
+  }
+
+  /** Returns whether the user can cancel it now. Canceling stops its jobs and undoes nothing. */
   default boolean cancelable(Ledger ledger) {
-    return cancelable();
+    return switch (this) {
+      case HealFiles _, ResolveSplitBrain _, DeleteVolume _, ChangeBricks _, ReplaceNode _ -> true;
+      case ReplicateVolume task -> ledger.volumes().get(task.name()) instanceof VolumeRecord.Local;
+      // In the last phase, canceling only starts the services without waiting for all mounts.
+      case SwitchStorageTls task -> ledger.usesStorageTls() == task.enabled();
+      case RecoverCluster _ -> false;
+    };
   }
 
   /**
@@ -44,22 +68,6 @@ public sealed interface OperationTask {
       return "turn storage TLS "
           + (enabled ? "on" : "off")
           + " (the services that use a replicated volume stop for about a minute)";
-    }
-
-    @Override
-    public Optional<VolumeName> volume() {
-      return Optional.empty();
-    }
-
-    @Override
-    public boolean cancelable() {
-      return false;
-    }
-
-    /** In the last phase, canceling only starts the services without waiting for all mounts. */
-    @Override
-    public boolean cancelable(Ledger ledger) {
-      return ledger.usesStorageTls() == enabled;
     }
 
     @Override
@@ -83,16 +91,6 @@ public sealed interface OperationTask {
     public String description() {
       return (full ? "fully heal volume " : "heal volume ") + name;
     }
-
-    @Override
-    public Optional<VolumeName> volume() {
-      return Optional.of(name);
-    }
-
-    @Override
-    public boolean cancelable() {
-      return true;
-    }
   }
 
   /**
@@ -112,16 +110,6 @@ public sealed interface OperationTask {
     }
 
     @Override
-    public Optional<VolumeName> volume() {
-      return Optional.of(name);
-    }
-
-    @Override
-    public boolean cancelable() {
-      return true;
-    }
-
-    @Override
     public OperationTask forHistory() {
       return new ResolveSplitBrain(name, saveAs, List.of());
     }
@@ -132,16 +120,6 @@ public sealed interface OperationTask {
     @Override
     public String description() {
       return "delete volume " + name;
-    }
-
-    @Override
-    public Optional<VolumeName> volume() {
-      return Optional.of(name);
-    }
-
-    @Override
-    public boolean cancelable() {
-      return true;
     }
   }
 
@@ -169,16 +147,6 @@ public sealed interface OperationTask {
               .map(NodeName::value)
               .collect(Collectors.joining(", ", "recover the cluster without ", ""));
     }
-
-    @Override
-    public Optional<VolumeName> volume() {
-      return Optional.empty();
-    }
-
-    @Override
-    public boolean cancelable() {
-      return false;
-    }
   }
 
   /**
@@ -199,7 +167,7 @@ public sealed interface OperationTask {
      * Returns the task of the volume's latest replication, unless it has succeeded or was canceled.
      */
     public static Optional<ReplicateVolume> unfinished(Ledger ledger, VolumeName volume) {
-      return ledger.operations().all().reversed().stream()
+      return ledger.operations().unfinished().reversed().stream()
           .filter(
               operation ->
                   operation.task() instanceof ReplicateVolume task && task.name.equals(volume))
@@ -215,21 +183,6 @@ public sealed interface OperationTask {
     @Override
     public String description() {
       return "replicate volume " + name;
-    }
-
-    @Override
-    public Optional<VolumeName> volume() {
-      return Optional.of(name);
-    }
-
-    @Override
-    public boolean cancelable() {
-      return true;
-    }
-
-    @Override
-    public boolean cancelable(Ledger ledger) {
-      return ledger.volumes().get(name) instanceof VolumeRecord.Local;
     }
   }
 
@@ -247,16 +200,6 @@ public sealed interface OperationTask {
     public String description() {
       return "change the bricks of volume " + name;
     }
-
-    @Override
-    public Optional<VolumeName> volume() {
-      return Optional.of(name);
-    }
-
-    @Override
-    public boolean cancelable() {
-      return true;
-    }
   }
 
   /**
@@ -266,9 +209,6 @@ public sealed interface OperationTask {
    */
   record ReplaceNode(NodeName oldNode, NodeName newNode, List<BrickLocation> bricks)
       implements OperationTask {
-    /** The phase in which the leader removes the old node from the spec. */
-    public static final String REMOVAL_PHASE = "removing the old node";
-
     public ReplaceNode {
       bricks = List.copyOf(bricks);
     }
@@ -276,16 +216,6 @@ public sealed interface OperationTask {
     @Override
     public String description() {
       return "replace node " + oldNode + " with " + newNode;
-    }
-
-    @Override
-    public Optional<VolumeName> volume() {
-      return Optional.empty();
-    }
-
-    @Override
-    public boolean cancelable() {
-      return true;
     }
   }
 }

@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.spec.VolumeName;
 
-/** The running operations and the most recent finished ones, oldest first. */
+/**
+ * The {@link #unfinished} operations, on which decisions depend, and a limited history of the
+ * others for display. The oldest is first.
+ */
 public record Operations(List<Operation> all) {
   public static final Operations NONE = new Operations(List.of());
 
-  private static final int MAX_FINISHED = 30;
+  private static final int MAX_HISTORY = 30;
 
   public Operations {
     all = List.copyOf(all);
@@ -28,6 +31,22 @@ public record Operations(List<Operation> all) {
     return all.stream().filter(Operation::isRunning).toList();
   }
 
+  /**
+   * Returns the running operations, and the failed and canceled ones whose work no later operation
+   * has taken over. They are never dropped. There are at most two for each type and scope.
+   */
+  public List<Operation> unfinished() {
+    return all.stream()
+        .filter(operation -> operation.state() != Operation.State.SUCCEEDED)
+        .filter(operation -> all.stream().noneMatch(later -> later.supersedes(operation)))
+        .toList();
+  }
+
+  /** Returns the newest unfinished operation of the same type and scope. */
+  public Optional<Operation> unfinishedLike(OperationTask task) {
+    return unfinished().reversed().stream().filter(other -> other.task().isLike(task)).findFirst();
+  }
+
   public Optional<Operation> runningOn(VolumeName volume) {
     return running().stream()
         .filter(operation -> operation.task().volume().equals(Optional.of(volume)))
@@ -43,42 +62,35 @@ public record Operations(List<Operation> all) {
         .findFirst();
   }
 
-  /** Returns the running operation that prevents the task from starting. */
-  public Optional<Operation> conflictWith(OperationTask task) {
-    return task.volume()
-        .flatMap(this::runningOn)
-        .or(() -> latestLike(task).filter(Operation::isRunning));
+  /** Returns the running operation that prevents another one from starting in the scope. */
+  public Optional<Operation> conflictWith(OperationScope scope) {
+    return running().stream()
+        .filter(operation -> operation.task().scope().overlaps(scope))
+        .findFirst();
   }
 
-  /** Returns the newest operation of the same type on the same volume. */
+  /** Returns the newest operation of the same type and scope, which may be in the history. */
   public Optional<Operation> latestLike(OperationTask task) {
-    return all.reversed().stream()
-        .filter(operation -> operation.task().getClass().equals(task.getClass()))
-        .filter(operation -> operation.task().volume().equals(task.volume()))
-        .findFirst();
+    return all.reversed().stream().filter(operation -> operation.task().isLike(task)).findFirst();
   }
 
   /** Returns whether an approved deletion of the volume has stopped before it was complete. */
   public boolean isPartlyDeleted(VolumeName volume) {
-    return all.reversed().stream()
-        .filter(
-            operation ->
-                operation.approved()
-                    && operation.task().equals(new OperationTask.DeleteVolume(volume)))
-        .findFirst()
-        .filter(operation -> operation.state() != Operation.State.SUCCEEDED)
-        .isPresent();
+    OperationTask deletion = new OperationTask.DeleteVolume(volume);
+    return unfinished().stream()
+        .anyMatch(operation -> operation.approved() && operation.task().equals(deletion));
   }
 
   public OperationId nextId() {
     return OperationId.of(all.isEmpty() ? 1 : all.getLast().id().number() + 1);
   }
 
-  /** Adds a running operation with the next ID, and drops the oldest finished ones. */
+  /** Adds a running operation with the next ID, and drops the oldest of the history. */
   public Operations withStarted(OperationTask task, String requestedBy, long revision) {
-    List<Operation> finished = all.stream().filter(operation -> !operation.isRunning()).toList();
+    List<Operation> history = new ArrayList<>(all);
+    history.removeAll(unfinished());
     List<Operation> updated = new ArrayList<>(all);
-    updated.removeAll(finished.subList(0, Math.max(0, finished.size() - MAX_FINISHED)));
+    updated.removeAll(history.subList(0, Math.max(0, history.size() - MAX_HISTORY)));
     updated.add(
         new Operation(
             nextId(),

@@ -7,9 +7,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -48,13 +49,28 @@ public final class NodeOutageSafetyCheck {
     return checkNodeLoss(input, node, input.raftMembers(), input.statuses().keySet());
   }
 
+  /** Checks an outage that the operation causes, so that the operation does not block itself. */
+  static Result checkNodeLoss(PlanningInput input, NodeName node, Operation cause) {
+    return check(input, node, input.raftMembers(), input.statuses().keySet(), Set.of(cause));
+  }
+
   /**
-   * Checks the quorum of Raft, of the swarm and of each volume, and the running operations.
+   * Checks the quorum of Raft, of the swarm and of each volume, and the running operations and
+   * jobs.
    *
    * @param available the nodes whose manager is known to respond
    */
   public static Result checkNodeLoss(
       PlanningInput input, NodeName node, Set<NodeName> voters, Set<NodeName> available) {
+    return check(input, node, voters, available, Set.of());
+  }
+
+  private static Result check(
+      PlanningInput input,
+      NodeName node,
+      Set<NodeName> voters,
+      Set<NodeName> available,
+      Set<Operation> ignored) {
     List<String> reasons = new ArrayList<>();
     long remaining =
         voters.stream().filter(voter -> !voter.equals(node) && available.contains(voter)).count();
@@ -65,8 +81,9 @@ public final class NodeOutageSafetyCheck {
     }
     checkManagers(input, node, reasons);
     checkVolumes(input, node, reasons);
+    input.disruptingJobs().forEach(job -> reasons.add("job " + job + " is interrupting a node"));
     input.ledger().operations().running().stream()
-        .filter(operation -> uses(input, operation, node))
+        .filter(operation -> !ignored.contains(operation) && uses(input, operation, node))
         .forEach(
             operation ->
                 reasons.add(
@@ -77,25 +94,20 @@ public final class NodeOutageSafetyCheck {
 
   /** A node that is already unreachable takes part in no operation. */
   private static boolean uses(PlanningInput input, Operation operation, NodeName node) {
-    if (operation.task() instanceof OperationTask.ReplaceNode task
-        && task.oldNode().equals(node)
-        && !input.ledger().hasBrickOn(node)) {
-      return false;
-    }
-    boolean hasDirectory =
-        operation
-            .task()
-            .volume()
-            .map(input.ledger().volumes()::get)
-            .map(
-                record ->
-                    record.directories().stream().anyMatch(brick -> brick.node().equals(node)))
-            .orElse(true);
+    boolean inScope =
+        switch (operation.task().scope()) {
+          case OperationScope.OfCluster _, OperationScope.OfNode _ -> true;
+          case OperationScope.OfVolume(VolumeName volume) ->
+              Stream.ofNullable(input.ledger().volumes().get(volume))
+                  .flatMap(record -> record.directories().stream())
+                  .anyMatch(directory -> directory.node().equals(node));
+          case OperationScope.OfStack _ -> false;
+        };
     return input
         .status(node)
         .filter(
             status ->
-                hasDirectory
+                inScope
                     || status.jobs().stream()
                         .anyMatch(job -> job.id().operation().equals(operation.id())))
         .isPresent();

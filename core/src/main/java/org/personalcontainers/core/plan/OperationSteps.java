@@ -13,6 +13,7 @@ import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
 
@@ -27,7 +28,7 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
     Operations operations = input.ledger().operations();
     Optional<Reason> blocker =
         operations
-            .conflictWith(task)
+            .conflictWith(task.scope())
             .<Reason>map(other -> new Reason.Prerequisite("operation " + other.id() + " to finish"))
             .or(() -> awaitingRetry(input, task).map(OperationSteps::remedy));
     blocker.ifPresentOrElse(
@@ -40,8 +41,8 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
     return input
         .ledger()
         .operations()
-        .latestLike(task)
-        .filter(last -> !last.isRunning() && last.state() != Operation.State.SUCCEEDED)
+        .unfinishedLike(task)
+        .filter(last -> !last.isRunning())
         .filter(last -> !last.retried() && last.revision() == input.ledger().revision());
   }
 
@@ -61,6 +62,12 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
 
   public void add(Step step) {
     builder.add(operation.subject(), step);
+  }
+
+  /** Adds a step that takes a node out of service, once the cluster tolerates that. */
+  public void addGuarded(Step step, NodeName node) {
+    builder.addGuarded(
+        operation.subject(), step, NodeOutageSafetyCheck.checkNodeLoss(input, node, operation));
   }
 
   public void waitFor(Reason reason) {
@@ -100,13 +107,16 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
 
   /**
    * Starts a job if the node does not have it, and returns its state. A job that is starting, or
-   * whose node is unreachable, counts as running.
+   * whose node is unreachable, counts as running. A disruptive job waits for the safety check.
    */
   public JobStatus job(NodeName node, String name, BackgroundJob job) {
     JobId id = operation.job(name);
     Optional<JobStatus> status = input.status(node).flatMap(known -> known.job(id));
-    if (status.isEmpty()) {
-      add(new HostStep.StartJob(node, id, job));
+    Step start = new HostStep.StartJob(node, id, job);
+    if (status.isEmpty() && start.impact() == Impact.DISRUPTIVE) {
+      addGuarded(start, node);
+    } else if (status.isEmpty()) {
+      add(start);
     }
     return status.orElse(new JobStatus.Running(0, 0));
   }

@@ -90,7 +90,9 @@ public final class PlanBuilder {
 
   /** Returns whether a disruptive step is already planned or running. */
   public boolean hasDisruption() {
-    return disruption.isPresent() || !runningDisruptions.isEmpty();
+    return disruption.isPresent()
+        || !runningDisruptions.isEmpty()
+        || !input.disruptingJobs().isEmpty();
   }
 
   public Plan build() {
@@ -109,6 +111,7 @@ public final class PlanBuilder {
         .or(() -> new StorageTlsPrerequisites(input).findBlocker(step))
         .or(() -> notApproved(step))
         .or(() -> secondDisruption(step))
+        .or(() -> disruptingJob(step))
         .or(() -> lockTaken(step))
         .or(() -> lockHeldByJob(step));
   }
@@ -121,7 +124,7 @@ public final class PlanBuilder {
 
   /** A running step has already consumed its approval, so no second approval is requested. */
   private Optional<Reason> notApproved(Step step) {
-    if (!step.impact().needsApproval()) {
+    if (!step.needsApproval()) {
       return Optional.empty();
     }
     ApprovalId approval = ApprovalIds.idFor(step, input.ledger().revision());
@@ -141,6 +144,13 @@ public final class PlanBuilder {
     return disruption
         .<Reason>map(Reason.Queued::new)
         .or(() -> runningDisruption(step).map(Reason.Busy::new));
+  }
+
+  private Optional<Reason> disruptingJob(Step step) {
+    return input.disruptingJobs().stream()
+        .filter(_ -> step.impact() != Impact.SAFE)
+        .findFirst()
+        .map(job -> new Reason.Prerequisite("job " + job + " to finish"));
   }
 
   private Optional<Step> runningDisruption(Step step) {

@@ -13,6 +13,8 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.IpAddress;
@@ -265,6 +267,15 @@ public final class PlanningInput {
    */
   public boolean isRemoved(NodeName node) {
     return ledger.isRemoved(node) && !spec.nodes().containsKey(node);
+  }
+
+  /** Returns the disruptive background jobs that are running on any node. */
+  public List<JobId> disruptingJobs() {
+    return statuses.values().stream()
+        .flatMap(status -> status.jobs().stream())
+        .filter(JobReport::disrupting)
+        .map(JobReport::id)
+        .toList();
   }
 
   /**

@@ -1,9 +1,13 @@
 package org.personalcontainers.core.spec;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.personalcontainers.core.spec.IngressSpec.NodeSelection;
 
 /** The desired state from cluster.yml, with all defaults applied. */
 public record ClusterSpec(
@@ -44,6 +48,29 @@ public record ClusterSpec(
 
   public ClusterSpec withNodes(SortedMap<NodeName, NodeSpec> value) {
     return toBuilder().nodes(value).build();
+  }
+
+  /**
+   * Returns the spec without these nodes, and leaves the storage section to the caller. A list of
+   * managers that names one of them, or a list of ingress nodes that becomes empty, falls back to
+   * its default.
+   */
+  public ClusterSpec withoutNodes(Set<NodeName> removed) {
+    TreeMap<NodeName, NodeSpec> remaining = new TreeMap<>(nodes);
+    remaining.keySet().removeAll(removed);
+    Builder reduced = toBuilder().nodes(remaining);
+    if (managers instanceof ManagerSelection.Listed(var listed)
+        && !Collections.disjoint(listed, removed)) {
+      reduced.managers(new ManagerSelection.Auto());
+    }
+    if (ingress.nodes() instanceof NodeSelection.Listed(var listed) && !listed.isEmpty()) {
+      TreeSet<NodeName> kept = new TreeSet<>(listed);
+      kept.removeAll(removed);
+      NodeSelection selection =
+          kept.isEmpty() ? new NodeSelection.All() : new NodeSelection.Listed(kept);
+      reduced.ingress(ingress.toBuilder().nodes(selection).build());
+    }
+    return reduced.build();
   }
 
   /** Returns the secrets that alert channels use. */

@@ -23,6 +23,7 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param ipvs whether the kernel has IPVS, possibly as a module that is not loaded yet; empty if
  *     unknown
  * @param ipsec whether the kernel is known to support encrypted overlay networks
+ * @param bootId changes with every boot; empty if unknown
  */
 public record MachineStatus(
     long memory,
@@ -35,7 +36,8 @@ public record MachineStatus(
     Optional<SortedSet<String>> interfaces,
     Optional<SortedSet<IpAddress>> nameServers,
     Optional<Boolean> ipvs,
-    Optional<Boolean> ipsec) {
+    Optional<Boolean> ipsec,
+    Optional<String> bootId) {
   public MachineStatus {
     missingModules = missingModules.map(SortedCopies::copy);
     disks = SortedCopies.copy(disks);

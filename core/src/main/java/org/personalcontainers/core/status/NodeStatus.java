@@ -51,7 +51,7 @@ public record NodeStatus(
   public NodeStatus withJob(JobId id, Optional<JobStatus> state) {
     List<JobReport> jobs = new ArrayList<>(jobs());
     jobs.removeIf(job -> job.id().equals(id));
-    state.ifPresent(present -> jobs.add(new JobReport(id, present)));
+    state.ifPresent(present -> jobs.add(new JobReport(id, present, false)));
     return toBuilder().backgroundJobs(jobs).build();
   }
 

@@ -32,6 +32,17 @@ public sealed interface HostStep extends NodeStep {
     }
 
     @Override
+    public Impact impact() {
+      return Impact.of(job);
+    }
+
+    /** The approval of the operation covers its jobs. */
+    @Override
+    public boolean needsApproval() {
+      return false;
+    }
+
+    @Override
     public String action() {
       return "start a job to " + job.description();
     }

@@ -1,6 +1,8 @@
 package org.personalcontainers.core.step;
 
-/** The risk class of a step. */
+import org.personalcontainers.core.operation.BackgroundJob;
+
+/** The risk class of a step or a background job. */
 public enum Impact {
   /** Adds or corrects something without affecting anything that is running. */
   SAFE,
@@ -15,6 +17,21 @@ public enum Impact {
   DEFERRABLE,
   /** Can destroy data. Requires the operator's approval. */
   DESTRUCTIVE;
+
+  /**
+   * A disruptive job takes its node out of service while it runs. A destructive job needs the
+   * approval of its operation.
+   */
+  public static Impact of(BackgroundJob job) {
+    return switch (job) {
+      case BackgroundJob.LookUpFiles _, BackgroundJob.AwaitHeal _ -> SAFE;
+      case BackgroundJob.ChecksumBrick _, BackgroundJob.MeasureSpace _ -> SAFE;
+      case BackgroundJob.SaveVersions _, BackgroundJob.SetMountServers _ -> SAFE;
+      case BackgroundJob.RestartGlusterd _ -> DISRUPTIVE;
+      case BackgroundJob.UnmountVolume _, BackgroundJob.DeleteBrick _ -> DESTRUCTIVE;
+      case BackgroundJob.OverwriteVersions _ -> DESTRUCTIVE;
+    };
+  }
 
   public boolean needsApproval() {
     return this == DEFERRABLE || this == DESTRUCTIVE;

@@ -16,6 +16,11 @@ public sealed interface Step permits NodeStep, WriteLedger {
     return Impact.SAFE;
   }
 
+  /** Returns whether the operator must approve exactly this step. */
+  default boolean needsApproval() {
+    return impact().needsApproval();
+  }
+
   /** Describes the step in one line, for plans, progress output and approval requests. */
   String description();
 

@@ -1,6 +1,8 @@
 package org.personalcontainers.core.step;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -8,6 +10,16 @@ import org.personalcontainers.core.ledger.LedgerWriter;
 
 /** A step in which the manager writes an entry to the ledger. */
 public record WriteLedger(LedgerEntry entry) implements Step {
+  /** Returns the entry among the steps that also changes the spec. */
+  public static Optional<LedgerEntry.NodeReplaced> findReplacement(List<Step> steps) {
+    for (Step step : steps) {
+      if (step instanceof WriteLedger(LedgerEntry.NodeReplaced replaced)) {
+        return Optional.of(replaced);
+      }
+    }
+    return Optional.empty();
+  }
+
   @Override
   public StepTarget target() {
     return new StepTarget.OnCluster();
@@ -26,6 +38,7 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.OperationApproved approved -> Impact.DESTRUCTIVE;
       case LedgerEntry.VolumeDeleted deleted -> Impact.SAFE;
       case LedgerEntry.OperationFinished finished -> Impact.SAFE;
+      case LedgerEntry.NodeReplaced replaced -> Impact.DISRUPTIVE;
       case LedgerEntry.SwarmMoved moved -> Impact.DESTRUCTIVE;
       case LedgerEntry.SwarmAbandoned abandoned -> Impact.DESTRUCTIVE;
       case LedgerEntry.PeerReplaced replaced -> Impact.DESTRUCTIVE;
@@ -74,6 +87,7 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.VolumeDeleted(var volume) -> "that volume " + volume + " was deleted";
       case LedgerEntry.OperationFinished(var id, var state, var message) ->
           "operation " + id + " as " + state.name().toLowerCase(Locale.ROOT);
+      case LedgerEntry.NodeReplaced(_, var old, _) -> "that " + old + " is replaced and removed";
       case LedgerEntry.SwarmPending(var node) -> "that the swarm will be created on " + node;
       case LedgerEntry.SwarmMoved(var from, var to) ->
           "that the swarm will be created on " + to + ", abandoning any swarm on " + from;

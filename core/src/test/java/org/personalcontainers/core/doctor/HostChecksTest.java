@@ -77,6 +77,7 @@ class HostChecksTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of(tuned),
+            Optional.empty(),
             Optional.empty());
     NodeStatus node = status.machine(Fact.known(machine)).build();
     HostFacts facts =

@@ -9,7 +9,7 @@ import org.personalcontainers.lab.real.RealNode;
 
 /**
  * Replaces a dead brick node with a node of another name. The dead machine is then reinstalled and
- * takes the place of a running node.
+ * takes the place of a running node, whose manager is the leader.
  */
 final class ReplaceNodeDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
@@ -44,9 +44,28 @@ final class ReplaceNodeDrill implements Drill {
       context.check(
           !removal.ok() && removal.err().contains("pcctl node replace pi4 --with"),
           "`node rm` of a brick node did not suggest `node replace`: " + removal.err());
+      makeLeader(context, context.node("pi4"));
       replace(context, writer, "pi4", "pi3");
     }
     reinstall(context, new NodeName("pi4"));
+  }
+
+  /** Restarts other leaders until this node's manager wins an election. */
+  private static void makeLeader(DrillContext context, RealNode node) {
+    ManagerProbe managers = new ManagerProbe(context);
+    context.check(managers.hasManager(node), node + " has no manager");
+    context.await(
+        TIMEOUT,
+        node + " to become the leader",
+        () -> {
+          RealNode leader = managers.leader();
+          if (leader.name().equals(node.name())) {
+            return true;
+          }
+          leader.output("systemctl", "restart", "personal-containers-manager");
+          return false;
+        });
+    context.awaitHealthy(System.nanoTime(), node + " is the leader");
   }
 
   private static void replace(

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.sim;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.plan.Plan;
@@ -64,7 +65,13 @@ final class SimManager {
     HistoryListener listener = new HistoryListener(context.history(), node);
     return new Reconciler(
         new ReconcilerDependencies(
-            clock, store, agents, context.planner(), listener, ReconcileTiming.DEFAULT));
+            clock,
+            store,
+            agents,
+            context.planner(),
+            listener,
+            ReconcileTiming.DEFAULT,
+            (_, _) -> List.of()));
   }
 
   void start() {

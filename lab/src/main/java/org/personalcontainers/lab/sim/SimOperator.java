@@ -8,7 +8,6 @@ import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
-import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -164,43 +163,10 @@ final class SimOperator {
 
   private static ClusterState started(ClusterState state, OperationTask task) {
     Ledger ledger = state.ledger();
-    return ledger.operations().conflictWith(task).isPresent()
+    return ledger.operations().conflictWith(task.scope()).isPresent()
         ? state
         : state.with(
             ledger.with(ledger.operations().withStarted(task, "operator", ledger.revision())));
-  }
-
-  /** Does the last part of a node replacement, which the leader does outside the planner. */
-  void removeReplacedNode() {
-    context
-        .leader()
-        .ifPresent(
-            leader ->
-                leader
-                    .lastPlan()
-                    .filter(
-                        plan ->
-                            plan.waiting().stream()
-                                .noneMatch(item -> item.reason() instanceof Reason.Unsafe))
-                    .stream()
-                    .flatMap(plan -> plan.waiting().stream())
-                    .forEach(
-                        item -> {
-                          if (item.reason() instanceof Reason.InProgress(var id, String phase, _, _)
-                              && phase.equals(OperationTask.ReplaceNode.REMOVAL_PHASE)) {
-                            leader.request(state -> withoutReplacedNode(state, id));
-                          }
-                        }));
-  }
-
-  private static ClusterState withoutReplacedNode(ClusterState state, OperationId id) {
-    return state.ledger().operations().get(id).orElseThrow().task()
-                instanceof OperationTask.ReplaceNode task
-            && !state.ledger().isRemoved(task.oldNode())
-        ? state
-            .withSpec(new SpecEdit.NodeRemoved(task.oldNode()).applyTo(state.spec()))
-            .withoutNode(task.oldNode())
-        : state;
   }
 
   /** Grants every approval that the leader's last plan requests. */

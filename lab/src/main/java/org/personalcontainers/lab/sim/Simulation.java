@@ -149,7 +149,6 @@ final class Simulation {
       advance();
       expectNoDataLoss();
       context.operator().recoverIfSuperseded();
-      context.operator().removeReplacedNode();
       boolean needsApproval = waitsForApproval() && approvals < MAX_APPROVALS;
       if (isIdle() && !needsApproval) {
         expectConverged();

@@ -174,7 +174,7 @@ final class AgentClient {
       return new StepResult.Retry("the step was not sent: " + describe(e));
     } catch (IOException | DecodeException e) {
       String reason = "the outcome of the step is unknown: " + describe(e);
-      return step.impact().needsApproval()
+      return step.needsApproval()
           ? new StepResult.Blocked(reason, APPROVE_AGAIN_REMEDY)
           : new StepResult.Retry(reason);
     }

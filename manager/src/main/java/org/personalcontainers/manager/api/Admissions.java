@@ -34,5 +34,8 @@ public interface Admissions {
     record NoJoinRequest() implements Result {}
 
     record Rejected(String message, String remedy) implements Result {}
+
+    /** The change may or may not have been committed. */
+    record Unknown(String reason) implements Result {}
   }
 }

@@ -74,6 +74,7 @@ public final class ApiWiring {
         case NodeAdmission.Result.NoJoinRequest none -> new Result.NoJoinRequest();
         case NodeAdmission.Result.Rejected(String message, String remedy) ->
             new Result.Rejected(message, remedy);
+        case NodeAdmission.Result.Unknown(String reason) -> new Result.Unknown(reason);
       };
     }
   }

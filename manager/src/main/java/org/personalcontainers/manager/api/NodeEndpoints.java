@@ -27,7 +27,9 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.cluster.NameListFormatter;
+import org.personalcontainers.manager.cluster.UnknownOutcomeException;
 import org.personalcontainers.manager.history.NodeYamlEditor;
+import org.personalcontainers.manager.join.AdmissionRecord;
 import org.personalcontainers.manager.join.AdmissionRevocation;
 import org.personalcontainers.manager.node.DrainCheck;
 import org.personalcontainers.manager.node.NodeRemovalCheck;
@@ -51,7 +53,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
         ApiRoute.of(
             ApiEndpoints.REPLACE_NODE_WITH,
             request ->
-                new NodeReplacementService(context, self)
+                new NodeReplacementService(context)
                     .start(
                         request,
                         request.path(ApiParameters.NODE),
@@ -121,9 +123,17 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     }
   }
 
-  /** A reachable member cannot be replaced, because two machines would share one name. */
+  /**
+   * A reachable member cannot be replaced, because two machines would share one name. A repeated
+   * request succeeds, because revoking the old key can interrupt the response to a follower.
+   */
   private NoBody replace(ApiRequest apiRequest) throws InterruptedException {
     NodeName name = requireNode(context.state(), apiRequest.path(ApiParameters.NODE)).name();
+    if (AdmissionRecord.of(context.cluster().documents(), name)
+        .filter(record -> expectedKey(apiRequest).equals(Optional.of(record.key().fingerprint())))
+        .isPresent()) {
+      return NoBody.INSTANCE;
+    }
     if (context.lastPass().input().status(name).isPresent()) {
       throw ApiException.conflict(
           "cannot replace node " + name + ": it is still reachable",
@@ -156,6 +166,7 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
                   + " the new node: journalctl -u personal-containers-agent");
       case Admissions.Result.Rejected(String message, String remedy) ->
           throw ApiException.conflict(message, remedy);
+      case Admissions.Result.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
     };
   }
 
@@ -252,7 +263,8 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
     removal.check(self);
     checkSafe(state, name);
     ApplySpecResult specChange =
-        applySpec(apiRequest, state, removal.specWithoutNode(), "rm " + name, Optional.of(name));
+        applySpec(
+            apiRequest, state, removal.effect().remainingSpec(), "rm " + name, Optional.of(name));
     return withWarnings(removal.dataLossWarnings(), specChange);
   }
 

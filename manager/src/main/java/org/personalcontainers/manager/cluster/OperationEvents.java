@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.manager.events.EventSink;
 
@@ -26,6 +27,13 @@ final class OperationEvents {
               events.record(EventType.OPERATION_SUCCEEDED, subject, "succeeded: " + text);
           case FAILED -> events.record(EventType.OPERATION_FAILED, subject, "failed: " + text);
           case RUNNING, CANCELED -> {}
+        }
+        if (operation.state() == Operation.State.SUCCEEDED
+            && operation.task() instanceof OperationTask.ReplaceNode task) {
+          events.record(
+              EventType.NODE_REMOVED,
+              EventSubject.node(task.oldNode()),
+              "removed; replaced by " + task.newNode());
         }
       }
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,8 +24,10 @@ import org.personalcontainers.core.spec.yaml.ClusterYaml;
  */
 public final class NodeYamlEditor {
   private static final Pattern NODES = Pattern.compile("nodes:\\s*(#.*)?");
-  private static final Pattern STORAGE_SECTION =
-      Pattern.compile("(?m)^storage:.*\\n(?:\\n*+ .*\\n)*+");
+
+  /** The sections that can name a node or depend on the number of nodes. */
+  private static final List<String> SECTIONS = List.of("ingress", "managers", "storage");
+
   private static final Pattern STORAGE_IN_BRACES = Pattern.compile("storage:\\s*\\{\\s*");
 
   /** Matches the driver key in the storage section, in block or flow style, outside of comments. */
@@ -41,19 +44,18 @@ public final class NodeYamlEditor {
     this.node = node;
   }
 
-  /** Returns the text for a spec that differs from the given text in only this node. */
+  /**
+   * Returns the text for a spec that differs in this node, and possibly in the {@link #SECTIONS}.
+   */
   public static String edit(String yaml, ClusterSpec desired, NodeName node) {
     Optional<NodeSpec> nodeSpec = Optional.ofNullable(desired.nodes().get(node));
     NodeYamlEditor editor = new NodeYamlEditor(yaml.lines().toList(), node);
     Optional<String> text = editor.with(nodeSpec);
-    return Stream.of(text, text.map(_ -> editor.with(desired.storage().driver())))
-        .flatMap(Optional::stream)
-        .filter(changed -> parsesTo(changed, desired))
-        .findFirst()
-        .orElseGet(() -> ClusterYaml.print(desired));
+    Optional<String> withDriver = text.map(_ -> editor.with(desired.storage().driver()));
+    return firstValid(Stream.concat(text.stream(), withDriver.stream()).toList(), desired);
   }
 
-  /** Returns the text for a spec without these nodes. Its storage section may differ too. */
+  /** Returns the text for a spec without these nodes. Its {@link #SECTIONS} may differ too. */
   public static String remove(String yaml, ClusterSpec desired, Collection<NodeName> nodes) {
     String text = yaml;
     for (NodeName node : nodes) {
@@ -62,21 +64,29 @@ public final class NodeYamlEditor {
               .with(Optional.<NodeSpec>empty())
               .orElse(text);
     }
-    return withStorage(text, desired);
+    return withSections(text, desired);
   }
 
-  /** Returns the text for a spec that differs from the given text in only its storage section. */
-  public static String withStorage(String text, ClusterSpec desired) {
+  /** Returns the text for a spec that differs from the given text in only the {@link #SECTIONS}. */
+  public static String withSections(String text, ClusterSpec desired) {
+    return firstValid(List.of(text), desired);
+  }
+
+  /** Tries the texts as they are, and then with more and more sections regenerated. */
+  private static String firstValid(List<String> texts, ClusterSpec desired) {
     String printed = ClusterYaml.print(desired);
-    Matcher storage = STORAGE_SECTION.matcher(printed);
-    String section = storage.find() ? storage.group() : "";
-    Matcher current = STORAGE_SECTION.matcher(text);
-    String withStorage =
-        current.find() ? current.replaceFirst(Matcher.quoteReplacement(section)) : text + section;
-    return Stream.of(text, withStorage)
-        .filter(changed -> parsesTo(changed, desired))
-        .findFirst()
-        .orElse(printed);
+    List<String> candidates = new ArrayList<>(texts);
+    for (String key : SECTIONS) {
+      Pattern section = Pattern.compile("(?m)^" + key + ":.*\\n(?:\\n*+ .*\\n)*+");
+      String fresh =
+          section.matcher(printed).results().map(MatchResult::group).findFirst().orElse("");
+      for (String text : List.copyOf(candidates)) {
+        Matcher current = section.matcher(text);
+        candidates.add(
+            current.find() ? current.replaceFirst(Matcher.quoteReplacement(fresh)) : text + fresh);
+      }
+    }
+    return candidates.stream().filter(text -> parsesTo(text, desired)).findFirst().orElse(printed);
   }
 
   /** Returns the text with the storage driver set. The caller must parse it again. */

@@ -25,7 +25,8 @@ public record AdmissionRecord(
   static final String KIND = "admission";
   private static final JsonCodec<AdmissionRecord> CODEC = JsonCodec.stored(AdmissionRecord.class);
 
-  static Optional<AdmissionRecord> of(SortedMap<DocumentName, StoredDocument> all, NodeName node) {
+  public static Optional<AdmissionRecord> of(
+      SortedMap<DocumentName, StoredDocument> all, NodeName node) {
     return Optional.ofNullable(all.get(name(node))).map(AdmissionRecord::read);
   }
 

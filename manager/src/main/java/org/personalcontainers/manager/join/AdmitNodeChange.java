@@ -107,7 +107,7 @@ record AdmitNodeChange(
       ClusterState state, ClusterSpec desired, List<DocumentWrite> writes) {
     SpecHistory history = new SpecHistory(store.documents());
     String yaml =
-        NodeYamlEditor.withStorage(
+        NodeYamlEditor.withSections(
             NodeYamlEditor.edit(history.yaml(state), desired, candidate.name()),
             withRestoredReplicas(state, desired));
     return switch (ClusterYaml.parse("cluster.yml", yaml)) {

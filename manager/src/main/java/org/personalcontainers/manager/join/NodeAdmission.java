@@ -247,6 +247,9 @@ public final class NodeAdmission {
     record NoJoinRequest() implements Result {}
 
     record Rejected(String message, String remedy) implements Result {}
+
+    /** The change may or may not have been committed. */
+    record Unknown(String reason) implements Result {}
   }
 
   /**
@@ -327,8 +330,7 @@ public final class NodeAdmission {
       }
       case CommitResult.Rejected(String reason, Optional<String> remedy) ->
           new Result.Rejected(reason, remedy.orElse("fix the problem and try again"));
-      case CommitResult.Unknown(String reason) ->
-          new Result.Rejected(reason, "to check whether the node was admitted, run: pcctl node ls");
+      case CommitResult.Unknown(String reason) -> new Result.Unknown(reason);
     };
   }
 }

@@ -46,7 +46,8 @@ record LeadershipTransfer(
 
   /**
    * Returns whether every other member is desired and able to lead, since any of them can be
-   * elected.
+   * elected. A removed leader also yields to a member that is not desired, because it removes no
+   * such member; that one transfers leadership again.
    */
   boolean isReady(SortedMap<NodeName, ManagerStatus> statuses) {
     List<MemberId> others =
@@ -58,7 +59,7 @@ record LeadershipTransfer(
 
   /** Requires all committed entries and the encryption keys. */
   private boolean canLead(MemberId member, SortedMap<NodeName, ManagerStatus> statuses) {
-    return target.contains(member.node())
+    return (target.contains(member.node()) || context.isRemoved(context.self().node()))
         && Optional.ofNullable(store.followers().get(member))
             .filter(follower -> follower.lag() == 0)
             .isPresent()

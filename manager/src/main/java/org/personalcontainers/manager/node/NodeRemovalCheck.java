@@ -3,20 +3,16 @@ package org.personalcontainers.manager.node;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
+import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.SwarmNode;
@@ -52,11 +48,12 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
    * @param self this manager's node
    */
   public void check(NodeName self) {
-    checkManager(self);
+    checkNotLast();
+    checkNotLeader(self);
     checkVolumes();
   }
 
-  void checkManager(NodeName self) {
+  void checkNotLast() {
     if (context.state().spec().nodes().keySet().equals(Set.of(node))) {
       throw ApiException.conflict(
           "cannot remove node " + node + ": it is the only node",
@@ -67,6 +64,9 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
           "cannot remove node " + node + ": it holds the only copy of the cluster state",
           "add nodes until there are three, so that the cluster state is replicated");
     }
+  }
+
+  private void checkNotLeader(NodeName self) {
     if (node.equals(self) && context.cluster().raftRole() instanceof RaftRole.Leader) {
       throw ApiException.conflict(
           "cannot remove node " + node + ": its manager is the current leader",
@@ -77,35 +77,13 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
   }
 
   private void checkVolumes() {
-    Optional<VolumeName> volume = volumeNeedingNode();
+    Optional<VolumeName> volume = effect().volumeNeedingNode();
     if (volume.isPresent()) {
       throw ApiException.conflict(
           "volume \"" + volume.get() + "\" needs more nodes than would remain",
           "add another node, and then run: pcctl node replace " + node + " --with NODE");
     }
     volumeWithBrick().ifPresent(this::checkBrickOffline);
-  }
-
-  /** A cluster.yml with too few nodes for a replicated volume is always invalid. */
-  private Optional<VolumeName> volumeNeedingNode() {
-    return volumesWithTooFewNodes().filter(volume -> !isLocal(volume)).findFirst();
-  }
-
-  /** Returns the volumes that need more bricks than there would be nodes. */
-  private Stream<VolumeName> volumesWithTooFewNodes() {
-    ClusterSpec spec = context.state().spec();
-    if (!spec.nodes().containsKey(node) || spec.storage().driver() != StorageSpec.Driver.GLUSTER) {
-      return Stream.empty();
-    }
-    int remaining = spec.nodes().size() - 1;
-    return spec.storage().volumes().values().stream()
-        .filter(volume -> volume.replicas() + (volume.arbiter().isPresent() ? 1 : 0) > remaining)
-        .map(VolumeSpec::name);
-  }
-
-  /** A volume created as a local directory stays local, regardless of the current spec. */
-  private boolean isLocal(VolumeName volume) {
-    return context.state().ledger().volumes().get(volume) instanceof VolumeRecord.Local;
   }
 
   private Optional<VolumeName> volumeWithBrick() {
@@ -177,33 +155,7 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
         Optional.of("copy it first if you need it"));
   }
 
-  public ClusterSpec specWithoutNode() {
-    ClusterSpec spec = context.state().spec();
-    TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(spec.nodes());
-    nodes.remove(node);
-    return spec.toBuilder()
-        .nodes(nodes)
-        .storage(
-            volumesWithTooFewNodes().findAny().isPresent()
-                ? actualStorage(spec.storage())
-                : spec.storage())
-        .build();
-  }
-
-  /**
-   * Uses the local driver if no volume is replicated, which is the default of cluster.yml for two
-   * nodes.
-   */
-  private StorageSpec actualStorage(StorageSpec storage) {
-    TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(storage.volumes());
-    volumes.replaceAll((name, volume) -> isLocal(name) ? singleReplica(volume) : volume);
-    TreeSet<VolumeName> all = new TreeSet<>(volumes.keySet());
-    all.addAll(context.state().ledger().volumes().keySet());
-    boolean replicated = !all.stream().allMatch(this::isLocal);
-    return new StorageSpec(replicated ? storage.driver() : StorageSpec.Driver.LOCAL, volumes);
-  }
-
-  private static VolumeSpec singleReplica(VolumeSpec volume) {
-    return volume.toBuilder().replicas(1).arbiter(Optional.empty()).nodes(List.of()).build();
+  public NodeRemoval effect() {
+    return new NodeRemoval(context.state().spec(), context.state().ledger(), node);
   }
 }

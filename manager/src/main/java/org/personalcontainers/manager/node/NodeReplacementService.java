@@ -1,15 +1,20 @@
 package org.personalcontainers.manager.node;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NodeReplacementResult;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
@@ -18,9 +23,8 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.plan.DeferredChange.Reason;
-import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.IngressSpec.NodeSelection;
 import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -32,32 +36,26 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.history.NodeYamlEditor;
+import org.personalcontainers.manager.history.SpecHistory;
+import org.personalcontainers.manager.join.AdmissionRevocation;
+import org.personalcontainers.manager.operation.OperationService;
 import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.reconciler.ReconcilePass;
-import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.spec.SpecUpdater;
-import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.StoredDocument;
 
-/**
- * Replaces a node with a member of another name. The planner moves the bricks. Only the leader can
- * change the spec, so this class removes the old node at the end.
- */
-public record NodeReplacementService(ApiContext context, NodeName self) {
+/** Starts the replacement of a node with a member of another name. The planner does the rest. */
+public record NodeReplacementService(ApiContext context) {
   private static final Pattern SECTION = Pattern.compile("^(?=[a-z])", Pattern.MULTILINE);
 
   public NodeReplacementResult start(RequestContext request, NodeName old, NodeName successor)
       throws InterruptedException {
     ClusterState state = context.state();
     List<BrickLocation> bricks = bricksOn(state.ledger(), old, successor);
-    OperationTask task = new OperationTask.ReplaceNode(old, successor, bricks);
+    OperationTask task = task(state.ledger(), old, successor, bricks);
     checkNodes(state, old, successor, bricks);
-    Optional<Operation> running = state.ledger().operations().conflictWith(task);
-    if (running.isPresent()) {
-      throw ApiException.conflict(
-          "operation %s (%s) is still running"
-              .formatted(running.get().id(), running.get().task().description()),
-          "to follow it, run: pcctl operation show " + running.get().id() + " --watch");
-    }
+    OperationService.checkNoConflict(state, task.scope());
     String yaml = takeOver(context.history().yaml(state), old, successor);
     ApplySpecResult change =
         new SpecUpdater(context)
@@ -83,6 +81,17 @@ public record NodeReplacementService(ApiContext context, NodeName self) {
             change.plan().cluster(), change.plan().revision(), change.plan().steps(), waiting);
     return new NodeReplacementResult(
         new ApplySpecResult(change.outcome(), change.revision(), change.diff(), plan), id);
+  }
+
+  /** Repeats an attempt that stopped after the bricks were moved, so that it updates the mounts. */
+  private static OperationTask task(
+      Ledger ledger, NodeName old, NodeName successor, List<BrickLocation> bricks) {
+    OperationTask task = new OperationTask.ReplaceNode(old, successor, bricks);
+    return ledger.operations().unfinishedLike(task).map(Operation::task).orElse(task)
+                instanceof OperationTask.ReplaceNode earlier
+            && bricks.isEmpty()
+        ? new OperationTask.ReplaceNode(old, successor, earlier.bricks())
+        : task;
   }
 
   private List<BrickLocation> bricksOn(Ledger ledger, NodeName old, NodeName successor) {
@@ -143,11 +152,12 @@ public record NodeReplacementService(ApiContext context, NodeName self) {
           "cannot replace node %s with %s: %s is unreachable".formatted(old, successor, successor),
           "check its power and network");
     }
-    new NodeRemovalCheck(context, old).checkManager(self);
+    new NodeRemovalCheck(context, old).checkNotLast();
   }
 
   /**
-   * Gives the new node the old one's place in the storage and managers sections, and its labels.
+   * Gives the new node the old one's place in the storage and managers sections, its labels and its
+   * ingress. The old node keeps its ingress until it is removed.
    */
   static String takeOver(String yaml, NodeName old, NodeName successor) {
     Pattern name = Pattern.compile("(?<![\\w./-])" + Pattern.quote(old.value()) + "(?![\\w./:-])");
@@ -161,71 +171,41 @@ public record NodeReplacementService(ApiContext context, NodeName self) {
                         : section)
             .collect(Collectors.joining());
     ClusterSpec spec = SpecUpdater.parseSpec(renamed);
+    ClusterSpec.Builder desired = spec.toBuilder();
+    if (spec.ingress().nodes() instanceof NodeSelection.Listed(var listed)
+        && listed.contains(old)) {
+      TreeSet<NodeName> both = new TreeSet<>(listed);
+      both.add(successor);
+      desired.ingress(spec.ingress().toBuilder().nodes(new NodeSelection.Listed(both)).build());
+    }
     NodeSpec oldNode = spec.nodes().get(old);
     NodeSpec newNode = spec.nodes().get(successor);
     if (oldNode == null || newNode == null || oldNode.labels().isEmpty()) {
-      return renamed;
+      return NodeYamlEditor.withSections(renamed, desired.build());
     }
     TreeMap<LabelName, String> labels = new TreeMap<>(oldNode.labels());
     labels.putAll(newNode.labels());
-    return NodeYamlEditor.edit(
-        renamed,
-        spec.withNodes(SortedCopies.with(spec.nodes(), successor, newNode.withLabels(labels))),
-        successor);
+    desired.nodes(SortedCopies.with(spec.nodes(), successor, newNode.withLabels(labels)));
+    return NodeYamlEditor.edit(renamed, desired.build(), successor);
   }
 
-  /** Removes the old node if the leader's last plan waits for nothing else. */
-  public void removeReplacedNode() throws InterruptedException {
-    for (Operation operation : context.state().ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.ReplaceNode task && isReady(operation, task)) {
-        try {
-          remove(task);
-        } catch (ApiException e) {
-          fail(operation, task, e);
-        }
-      }
-    }
-  }
-
-  private boolean isReady(Operation operation, OperationTask.ReplaceNode task) {
-    ReconcilePass pass = context.lastPass();
-    Reason phase =
-        new Reason.InProgress(operation.id(), OperationTask.ReplaceNode.REMOVAL_PHASE, 0, 0);
-    return pass.state().ledger().revision() == context.state().ledger().revision()
-        && pass.plan().waiting().stream().anyMatch(item -> item.reason().equals(phase))
-        && NodeOutageSafetyCheck.checkNodeLoss(pass.input(), task.oldNode())
-            instanceof NodeOutageSafetyCheck.Result.Safe;
-  }
-
-  private void remove(OperationTask.ReplaceNode task) throws InterruptedException {
-    ClusterState state = context.state();
-    NodeName old = task.oldNode();
-    NodeRemovalCheck removal = new NodeRemovalCheck(context, old);
-    removal.check(self);
-    String yaml = context.history().yaml(state);
-    if (state.spec().nodes().containsKey(old)) {
-      yaml = NodeYamlEditor.edit(yaml, removal.specWithoutNode(), old);
-    }
-    new SpecUpdater(context)
-        .applySpec(
-            new SpecUpdater.SpecUpdate(
-                state.ledger().revision(),
-                yaml,
-                "rm " + old + ", replaced by " + task.newNode(),
-                Optional.of(old)),
-            RequestContext.of(Caller.manager(self.value(), "local")),
-            EventType.NODE_REMOVED,
-            EventSubject.node(old));
-  }
-
-  private void fail(Operation operation, OperationTask.ReplaceNode task, ApiException cause)
-      throws InterruptedException {
-    String message =
-        "the bricks were moved to %s, but %s was not removed: %s; to remove it, run: pcctl node rm %s"
-            .formatted(task.newNode(), task.oldNode(), cause.getMessage(), task.oldNode());
-    context.change(
-        StateChangeRequest.writing(
-            new LedgerEntry.OperationFinished(
-                operation.id(), Operation.State.FAILED, Optional.of(message))));
+  /** Returns the writes that add the new cluster.yml to the history and revoke the node's key. */
+  public static List<DocumentWrite> writes(
+      SortedMap<DocumentName, StoredDocument> documents,
+      ClusterState state,
+      LedgerEntry.NodeReplaced entry) {
+    Operation operation = state.ledger().operations().get(entry.id()).orElseThrow();
+    ClusterState next = state.with(entry);
+    SpecHistory history = new SpecHistory(documents);
+    RevisionList.Entry revision =
+        new RevisionList.Entry(
+            next.ledger().revision(),
+            Instant.now(),
+            operation.requestedBy(),
+            "rm " + entry.oldNode());
+    String yaml = NodeYamlEditor.remove(history.yaml(state), next.spec(), Set.of(entry.oldNode()));
+    List<DocumentWrite> writes = new ArrayList<>(history.writes(state, revision, yaml));
+    writes.addAll(AdmissionRevocation.writes(documents, entry.oldNode()));
+    return writes;
   }
 }

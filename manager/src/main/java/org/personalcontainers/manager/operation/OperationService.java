@@ -11,6 +11,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.Plan;
@@ -23,7 +24,7 @@ import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
 
 /** Starts, cancels and retries operations for API requests. All changes support a dry run. */
 public record OperationService(ApiContext context) {
-  /** Starts an operation. Returns 409 if another one is running on its volume. */
+  /** Starts an operation. Returns 409 if another one is running in its scope. */
   public OperationList.Item start(RequestContext request, OperationTask task)
       throws InterruptedException {
     return start(request, _ -> task);
@@ -42,17 +43,23 @@ public record OperationService(ApiContext context) {
         EventType.OPERATION_STARTED,
         state -> {
           OperationTask task = prepare.apply(state);
-          Operations operations = state.ledger().operations();
-          operations.conflictWith(task).ifPresent(OperationService::refuseConflict);
-          return operations.withStarted(task, request.actor(), state.ledger().revision());
+          checkNoConflict(state, task.scope());
+          return state
+              .ledger()
+              .operations()
+              .withStarted(task, request.actor(), state.ledger().revision());
         },
         operations -> operations.all().getLast());
   }
 
-  private static void refuseConflict(Operation other) {
-    throw ApiException.conflict(
-        "operation %s (%s) is still running".formatted(other.id(), other.task().description()),
-        "to follow it, run: pcctl operation show " + other.id() + " --watch");
+  /** Throws if a running operation overlaps the scope. */
+  public static void checkNoConflict(ClusterState state, OperationScope scope) {
+    Operation other = state.ledger().operations().conflictWith(scope).orElse(null);
+    if (other != null) {
+      throw ApiException.conflict(
+          "operation %s (%s) is still running".formatted(other.id(), other.task().description()),
+          "to follow it, run: pcctl operation show " + other.id() + " --watch");
+    }
   }
 
   public OperationList.Item cancel(RequestContext request, OperationId id)

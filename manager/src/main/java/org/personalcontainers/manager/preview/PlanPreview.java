@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.PredictedState;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.manager.planner.Planner;
 
 /**
@@ -52,7 +54,10 @@ public record PlanPreview(List<Plan> passes, Plan remaining, PlanningInput outco
               status -> observations.put(node, new Observation.Reachable(status, List.of())));
     }
     return new PlanningInput(
-        input.spec(),
+        WriteLedger.findReplacement(steps)
+            .map(entry -> new NodeRemoval(input.spec(), input.ledger(), entry.oldNode()))
+            .map(NodeRemoval::remainingSpec)
+            .orElse(input.spec()),
         observations,
         state.ledger(),
         input.stacks(),

@@ -90,7 +90,7 @@ final class ApprovalExpiryTracker {
    */
   private static Set<ApprovalId> requiredApprovals(List<Step> due, ClusterState state) {
     return StepBackoff.nodeSteps(due).stream()
-        .filter(step -> step.impact().needsApproval())
+        .filter(step -> step.needsApproval())
         .map(step -> ApprovalIds.idFor(step, state.ledger().revision()))
         .collect(Collectors.toSet());
   }

@@ -12,6 +12,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.ApprovalIds;
+import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -84,6 +85,12 @@ public record ClusterState(
     return with(ledger.withNodeRemoved(node));
   }
 
+  /** Returns the state with the entry, and with the next revision of the spec. */
+  public ClusterState with(LedgerEntry.NodeReplaced entry) {
+    ClusterState revised = withSpec(new NodeRemoval(spec, ledger, entry.oldNode()).remainingSpec());
+    return revised.with(write(revised.ledger, entry));
+  }
+
   public ClusterState withSupersededBy(Fence higher) {
     return new ClusterState(epoch, spec, ledger, Optional.of(higher), desired);
   }
@@ -114,7 +121,7 @@ public record ClusterState(
       if (step instanceof WriteLedger(var entry)) {
         updated = write(updated, entry);
       }
-      if (step.impact().needsApproval()) {
+      if (step.needsApproval()) {
         updated = updated.withoutApproval(ApprovalIds.idFor(step, ledger.revision()));
       }
     }

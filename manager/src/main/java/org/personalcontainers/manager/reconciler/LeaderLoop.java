@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.personalcontainers.core.check.PlanValidator;
 import org.personalcontainers.core.check.PlanViolation;
+import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
@@ -17,7 +18,9 @@ import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.manager.reconciler.Reconciler.RestartDelay;
+import org.personalcontainers.manager.store.DocumentWrite;
 
 /**
  * Runs reconcile passes during one period of leadership. The methods are in the order of execution:
@@ -388,8 +391,14 @@ final class LeaderLoop {
   // 5. Record intent
 
   private void recordAndDispatch(List<Step> due, int commitsLeft) {
+    Optional<LedgerEntry.NodeReplaced> replaced = WriteLedger.findReplacement(due);
     ClusterState recorded = lease.state().withSafeEntries(due);
-    if (commitsLeft > 0 && !recorded.equals(lease.state())) {
+    if (replaced.isPresent()) {
+      // The other steps were planned for the previous spec, so the pass starts again.
+      List<DocumentWrite> writes =
+          dependencies.replacementWrites().of(lease.state(), replaced.get());
+      lease.commit(lease.state().with(replaced.get()), writes, result -> {}, this::startPass);
+    } else if (commitsLeft > 0 && !recorded.equals(lease.state())) {
       lease.commit(recorded, List.of(), result -> {}, () -> plan(commitsLeft - 1));
     } else {
       commitAndDispatch(due, lease.state().withIntent(due), commitsLeft);

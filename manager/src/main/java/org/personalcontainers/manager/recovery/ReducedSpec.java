@@ -5,12 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.ManagerSelection;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
@@ -21,30 +17,12 @@ final class ReducedSpec {
 
   /** A list that names a lost node falls back to its default. The storage driver is kept. */
   static ClusterSpec without(ClusterSpec spec, Set<NodeName> lost) {
-    TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(spec.nodes());
-    nodes.keySet().removeAll(lost);
+    ClusterSpec reduced = spec.withoutNodes(lost);
     TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
-    volumes.replaceAll((_, volume) -> without(volume, lost, nodes.size()));
-    ClusterSpec.Builder reduced =
-        spec.toBuilder()
-            .nodes(nodes)
-            .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()));
-    if (spec.managers() instanceof ManagerSelection.Listed(var listed)
-        && !Collections.disjoint(listed, lost)) {
-      reduced.managers(new ManagerSelection.Auto());
-    }
-    if (spec.ingress().nodes() instanceof IngressSpec.NodeSelection.Listed(var listed)) {
-      TreeSet<NodeName> remaining = new TreeSet<>(listed);
-      remaining.removeAll(lost);
-      reduced.ingress(
-          spec.ingress().toBuilder()
-              .nodes(
-                  remaining.isEmpty() && !listed.isEmpty()
-                      ? new IngressSpec.NodeSelection.All()
-                      : new IngressSpec.NodeSelection.Listed(remaining))
-              .build());
-    }
-    return reduced.build();
+    volumes.replaceAll((_, volume) -> without(volume, lost, reduced.nodes().size()));
+    return reduced.toBuilder()
+        .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
+        .build();
   }
 
   private static VolumeSpec without(VolumeSpec volume, Set<NodeName> lost, int remaining) {

@@ -31,7 +31,6 @@ import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.membership.HttpManagerClient;
 import org.personalcontainers.manager.membership.RaftMembershipController;
 import org.personalcontainers.manager.metrics.ReconcileCounters;
-import org.personalcontainers.manager.node.NodeReplacementService;
 import org.personalcontainers.manager.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.peer.PeerService;
 import org.personalcontainers.manager.planner.Planner;
@@ -173,9 +172,6 @@ final class ClusterRuntime implements AutoCloseable {
             node -> AgentSource.of(connector.connect(node), AgentEndpoints.GET_HEALTH),
             reconciler::wake);
     monitor.addListener(alerts);
-    NodeReplacementService replacements = new NodeReplacementService(context, identity.node());
-    monitor.addListener(
-        new LeaderTaskListener(_ -> replacements.removeReplacedNode(), observers.log()));
     monitor.addListener(
         new LeaderTaskListener(new EmptiedBrickRecorder(context)::record, observers.log()));
     alerts.start();

@@ -21,6 +21,7 @@ import org.personalcontainers.manager.certificates.CertificateRepository;
 import org.personalcontainers.manager.join.ClusterCaRecords;
 import org.personalcontainers.manager.join.RevocationList;
 import org.personalcontainers.manager.join.StorageCertificateIssuer;
+import org.personalcontainers.manager.node.NodeReplacementService;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.reconciler.InternalErrors;
 import org.personalcontainers.manager.reconciler.PlanFunction;
@@ -75,7 +76,13 @@ public final class ReconcilerRuntime implements AutoCloseable {
     this.reconciler =
         new Reconciler(
             new ReconcilerDependencies(
-                loop, stateStore, agents, planner, listener, ReconcileTiming.DEFAULT));
+                loop,
+                stateStore,
+                agents,
+                planner,
+                listener,
+                ReconcileTiming.DEFAULT,
+                (state, entry) -> NodeReplacementService.writes(store.all(), state, entry)));
     reconciler.watchRaftRole(store, loop);
   }
 

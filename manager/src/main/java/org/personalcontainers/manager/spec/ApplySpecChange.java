@@ -7,6 +7,7 @@ import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.AdoptedBrickCheck;
 import org.personalcontainers.core.plan.StorageDriverChangeCheck;
@@ -49,6 +50,11 @@ record ApplySpecChange(
       return new Proposal.Rejected(
           "cluster.yml was changed by another request and is now at revision "
               + state.ledger().revision());
+    }
+    Optional<Operation> other =
+        operation.flatMap(task -> state.ledger().operations().conflictWith(task.scope()));
+    if (other.isPresent()) {
+      return new Proposal.Rejected("operation " + other.get().id() + " is still running");
     }
     Proposal.Accepted next = nextState(state);
     List<DocumentWrite> writes = new ArrayList<>(next.writes());

@@ -21,6 +21,7 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
@@ -34,6 +35,7 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.RequestContext;
 import org.personalcontainers.manager.history.ReplicationYamlEditor;
+import org.personalcontainers.manager.operation.OperationService;
 import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.AgentErrorException;
@@ -102,13 +104,7 @@ public record VolumeReplicationService(ApiContext context) {
       throw ApiException.notFound(
           "no volume \"" + name + "\"", "to list volumes, run: pcctl volume ls");
     }
-    Optional<Operation> running = state.ledger().operations().runningOn(name);
-    if (running.isPresent()) {
-      throw ApiException.conflict(
-          "operation %s (%s) is still running"
-              .formatted(running.get().id(), running.get().task().description()),
-          "to follow it, run: pcctl operation show " + running.get().id() + " --watch");
-    }
+    OperationService.checkNoConflict(state, new OperationScope.OfVolume(name));
     if (!(state.ledger().volumes().get(name) instanceof VolumeRecord.Local local)) {
       throw ApiException.conflict(
           "volume \"" + name + "\" is not a local volume",

@@ -175,6 +175,10 @@ public final class FakeClusterAccess implements ClusterAccess {
     frozenState = state;
   }
 
+  public synchronized void unfreezeLastPass() {
+    frozenState = Optional.empty();
+  }
+
   public synchronized void observe(NodeName node, Observation observation) {
     observations.put(node, observation);
     index++;
@@ -380,11 +384,14 @@ public final class FakeClusterAccess implements ClusterAccess {
     }
   }
 
-  private void executePlan() {
+  public synchronized void executePlan() {
     PlanningInput outcome =
         ValidatingPlanner.previewAndValidate(lastPass().orElseThrow().input()).outcome();
     observations = new TreeMap<>(outcome.observations());
-    state = state.map(now -> now.with(outcome.ledger()));
+    state =
+        state
+            .map(now -> now.spec().equals(outcome.spec()) ? now : now.withSpec(outcome.spec()))
+            .map(now -> now.with(outcome.ledger()));
     index++;
   }
 }

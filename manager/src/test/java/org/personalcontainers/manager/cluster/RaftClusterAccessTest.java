@@ -69,7 +69,8 @@ class RaftClusterAccessTest {
                   new UnresponsiveAgents(),
                   planner,
                   recorder,
-                  ReconcileTiming.DEFAULT));
+                  ReconcileTiming.DEFAULT,
+                  (_, _) -> List.of()));
       RaftClusterAccess cluster =
           new RaftClusterAccess(
               store,

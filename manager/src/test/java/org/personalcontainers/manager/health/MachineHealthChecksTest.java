@@ -97,6 +97,7 @@ class MachineHealthChecksTest {
             Optional.empty(),
             Optional.of(new TreeSet<>(Stream.of(dns).map(IpAddress::new).toList())),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     inputs.status(node, status -> status.toBuilder().machine(Fact.known(machine)).build());
   }

@@ -20,6 +20,7 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.ManagerSelection;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.manager.encryption.EncryptionKeyring;
 import org.personalcontainers.manager.encryption.StoreEncryption;
 import org.personalcontainers.manager.preview.FreshNodes;
@@ -128,6 +129,21 @@ final class LeadershipTransferTest {
     runPasses(4);
     assertEquals(Set.of(PI1, PI3, PI4), raftMembers());
     assertEquals(List.of(PI2), managers.dismissed);
+  }
+
+  /** Two nodes remain, of which only one should be a manager. */
+  @Test
+  void removedLeaderYieldsEvenIfAnotherMemberIsNotDesired() throws InterruptedException {
+    PlanningInput three = inputWithManagers(3, EMPTY_LEDGER.withNodeRemoved(PI2), PI1);
+    input =
+        new PlanningInput(
+            three.spec().withoutNodes(Set.of(PI2)),
+            SortedCopies.without(three.observations(), PI2),
+            three.ledger());
+
+    runPasses(6);
+
+    assertEquals(Set.of(PI1), raftMembers(), events.toString());
   }
 
   /** It would be elected but could not decrypt anything. */

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApplySpecResult;
@@ -19,6 +21,7 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickId;
@@ -139,6 +142,34 @@ class NodeRemovalCheckTest {
     assertEquals(200, remove(grown, RequestTarget.of("/v1/nodes/pi3")).status());
     ClusterState remaining = grown.cluster().state().orElseThrow();
     assertEquals(two, new SpecHistory(grown.cluster().documents()).yaml(remaining));
+  }
+
+  @Test
+  void keepsStorageTlsAndUpdatesIngressNodes() throws InterruptedException {
+    ApiFixture grown = ApiFixture.of("two-fresh-nodes");
+    grown.cluster().awaitChange(grown.cluster().changes(), Duration.ZERO);
+    applySpec(
+        grown,
+        """
+        # our home
+        cluster: home
+        nodes:
+          pi1: {address: 192.168.1.11}
+          pi2: {address: 192.168.1.12}
+          pi3: {address: 192.168.1.13}
+        storage: {tls: false}
+        ingress: {nodes: [pi1, pi3]}
+        """);
+
+    assertEquals(200, remove(grown, RequestTarget.of("/v1/nodes/pi3")).status());
+
+    ClusterState remaining = grown.cluster().state().orElseThrow();
+    assertEquals(Optional.of(false), remaining.spec().storage().tls());
+    assertEquals(
+        new IngressSpec.NodeSelection.Listed(new TreeSet<>(List.of(ApiFixture.PI1))),
+        remaining.spec().ingress().nodes());
+    assertTrue(
+        new SpecHistory(grown.cluster().documents()).yaml(remaining).startsWith("# our home"));
   }
 
   private static void applySpec(ApiFixture fixture, String yaml) throws InterruptedException {

@@ -35,7 +35,8 @@ public final class MachineFixtures {
         interfaces,
         Optional.empty(),
         ipvs,
-        ipsec);
+        ipsec,
+        Optional.empty());
   }
 
   public static MachineStatus withIpvs(Optional<Boolean> ipvs) {

@@ -13,8 +13,20 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck.Result;
+import org.personalcontainers.core.plan.OperationSteps;
+import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -22,11 +34,13 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.HostStep;
 
 class NodeLossSafetyTest {
   private static final NodeName PI1 = new NodeName("pi1");
   private static final NodeName PI2 = new NodeName("pi2");
   private static final NodeName PI3 = new NodeName("pi3");
+  private static final VolumeName DOCKER = new VolumeName("docker");
 
   private final PlanningInput converged = converged(3);
 
@@ -76,6 +90,49 @@ class NodeLossSafetyTest {
                     .withPool(Fact.known(new GlusterPool(self(status), new TreeMap<>())))
                     .withVolumes(Fact.known(new TreeMap<>())));
     assertUnsafe(isolated, PI2, "no other node can report the volume status");
+  }
+
+  @Test
+  void disruptiveJobWaitsForSafetyCheck() {
+    PlanningInput healing = withStatuses(converged, status -> withHeals(status, Fact.known(7)));
+
+    assertEquals(1, planJob(converged, new BackgroundJob.RestartGlusterd()).steps().size());
+    assertEquals(1, planJob(healing, new BackgroundJob.AwaitHeal(DOCKER, false)).steps().size());
+    Plan plan = planJob(healing, new BackgroundJob.RestartGlusterd());
+    assertEquals(List.of(), plan.steps());
+    assertInstanceOf(DeferredChange.Reason.Unsafe.class, plan.waiting().getFirst().reason());
+  }
+
+  @Test
+  void runningDisruptiveJobBlocksOtherDisruptions() {
+    JobReport job =
+        new JobReport(new JobId(OperationId.of(7), "restart"), new JobStatus.Running(0, 0), true);
+    PlanningInput restarting =
+        withStatuses(
+            converged,
+            status ->
+                status.node().equals(PI3)
+                    ? status.toBuilder().backgroundJobs(List.of(job)).build()
+                    : status);
+    PlanBuilder builder = new PlanBuilder(restarting);
+
+    builder.add(
+        PlanSubject.Kind.NODE.named(PI2),
+        new HostStep.StartJob(PI2, job.id(), new BackgroundJob.RestartGlusterd()));
+
+    assertEquals(List.of(), builder.build().steps());
+    assertInstanceOf(Result.Unsafe.class, NodeOutageSafetyCheck.checkNodeLoss(restarting, PI2));
+  }
+
+  /** Plans a job on pi2 for an operation that uses all nodes. */
+  private static Plan planJob(PlanningInput base, BackgroundJob job) {
+    Operations operations =
+        Operations.NONE.withStarted(new OperationTask.HealFiles(DOCKER, false), "anna", 1);
+    PlanningInput input =
+        new PlanningInput(base.spec(), base.observations(), base.ledger().with(operations));
+    PlanBuilder builder = new PlanBuilder(input);
+    new OperationSteps(operations.all().getFirst(), input, builder).job(PI2, "job", job);
+    return builder.build();
   }
 
   /** The volume is still in the ledger. */

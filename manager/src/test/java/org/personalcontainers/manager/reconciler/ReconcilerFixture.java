@@ -39,7 +39,8 @@ final class ReconcilerFixture implements StateStore, AgentGateway, ReconcileList
   final List<Consumer<CommitResult>> pendingCommits = new ArrayList<>();
   final Reconciler reconciler =
       new Reconciler(
-          new ReconcilerDependencies(clock, this, this, this::plan, this, ReconcileTiming.DEFAULT));
+          new ReconcilerDependencies(
+              clock, this, this, this::plan, this, ReconcileTiming.DEFAULT, (_, _) -> List.of()));
   List<Step> steps = List.of();
   List<DeferredChange> waiting = List.of();
   Optional<ClusterState> state =

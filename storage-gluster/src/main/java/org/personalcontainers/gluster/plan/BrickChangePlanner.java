@@ -9,7 +9,6 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
-import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.NodeName;
@@ -67,15 +66,14 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
         new BackgroundJob.SetMountServers(volume(), context().spec().mount(), servers);
     String name =
         "mount-" + volume() + "-" + bricks.created().highestNumber() + "-" + servers.size();
-    long running =
-        context().input().spec().nodes().keySet().stream()
-            .filter(node -> context().input().status(node).isPresent())
-            .filter(node -> steps.job(node, name, job) instanceof JobStatus.Running)
-            .count();
-    if (running > 0) {
-      steps.progress("updating the mount units", 0, 0);
-    }
-    return running == 0;
+    return steps
+        .awaitJobs(
+            "updating the mount units",
+            context().input().spec().nodes().keySet().stream()
+                .filter(node -> context().input().status(node).isPresent())
+                .map(node -> new OperationSteps.NodeJob(node, name, job))
+                .toList())
+        .isPresent();
   }
 
   private void plan() {

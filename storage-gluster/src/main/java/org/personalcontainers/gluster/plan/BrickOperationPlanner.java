@@ -3,31 +3,38 @@ package org.personalcontainers.gluster.plan;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
-import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
+import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
+import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
 
 /** Starts and ends the operations that change bricks: for one volume, or to replace a node. */
 record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder builder) {
   void plan(List<VolumeContext> volumes) {
-    Operations operations = input.ledger().operations();
-    if (operations.running().stream()
-        .anyMatch(op -> op.task() instanceof OperationTask.RecoverCluster)) {
+    if (input.ledger().operations().recovery().isPresent()) {
       return;
     }
     volumes.forEach(this::planVolume);
-    for (Operation operation : operations.running()) {
+    planRunning(volumes);
+    detachFormerPeers();
+  }
+
+  /** A node can also be replaced in a cluster without replicated volumes. */
+  void planRunning(List<VolumeContext> volumes) {
+    for (Operation operation : input.ledger().operations().running()) {
       OperationSteps steps = new OperationSteps(operation, input, builder);
       if (operation.task() instanceof OperationTask.ReplaceNode task) {
         replaceNode(steps, task, volumes);
@@ -40,7 +47,6 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
                 () -> steps.fail("volume " + task.name() + " is no longer in cluster.yml"));
       }
     }
-    detachFormerPeers();
   }
 
   private void planVolume(VolumeContext context) {
@@ -51,22 +57,29 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
                   .unrecordedChange()
                   .ifPresent(entry -> builder.add(context.subject(), new WriteLedger(entry)));
               VolumeName name = context.spec().name();
-              if (!bricks.matchesSpec()
+              OperationTask task = new OperationTask.ChangeBricks(name, bricks.created().bricks());
+              if ((!bricks.matchesSpec() || hasFailed(task))
                   && bricks.isRecorded(bricks.actual())
                   && input.ledger().operations().runningOn(name).isEmpty()
                   && !isPartOfReplacement(bricks)
                   && OperationTask.ReplicateVolume.unfinished(input.ledger(), name).isEmpty()) {
                 refusal(bricks)
+                    .filter(_ -> !bricks.matchesSpec())
                     .ifPresentOrElse(
                         reason -> builder.addWaiting(context.subject(), reason),
-                        () ->
-                            OperationSteps.start(
-                                input,
-                                builder,
-                                context.subject(),
-                                new OperationTask.ChangeBricks(name, bricks.created().bricks())));
+                        () -> OperationSteps.start(input, builder, context.subject(), task));
               }
             });
+  }
+
+  /** An attempt can fail after it has changed the bricks, and leave the mount units outdated. */
+  private boolean hasFailed(OperationTask task) {
+    return input
+        .ledger()
+        .operations()
+        .unfinishedLike(task)
+        .filter(last -> last.state() == Operation.State.FAILED)
+        .isPresent();
   }
 
   private boolean isPartOfReplacement(BrickSet bricks) {
@@ -128,7 +141,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
             + BrickSet.describe(bricks);
   }
 
-  /** The leader removes the old node from the spec once it is in no volume and not in the pool. */
+  /** Removes the old node from the cluster once it is in no volume and not in the pool. */
   private void replaceNode(
       OperationSteps steps, OperationTask.ReplaceNode task, List<VolumeContext> volumes) {
     NodeName old = task.oldNode();
@@ -143,16 +156,28 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
                 + old);
       } else if (pool.isListed(old)) {
         steps.progress("removing " + old + " from the Gluster pool", 0, 0);
-      } else if (input.isRemoved(old)) {
-        steps.succeed(
-            "replaced node " + old + " with " + task.newNode() + keptDirectories(task.bricks()));
       } else if (hasNoClients(steps, old)) {
-        steps.progress(OperationTask.ReplaceNode.REMOVAL_PHASE, 0, 0);
-        if (NodeOutageSafetyCheck.checkNodeLoss(input, old)
-            instanceof NodeOutageSafetyCheck.Result.Unsafe(var reasons)) {
-          steps.waitFor(new Reason.Unsafe(reasons));
-        }
+        removeOldNode(steps, task);
       }
+    }
+  }
+
+  private void removeOldNode(OperationSteps steps, OperationTask.ReplaceNode task) {
+    NodeName old = task.oldNode();
+    String result =
+        "replaced node " + old + " with " + task.newNode() + keptDirectories(task.bricks());
+    ClusterSpec remaining = new NodeRemoval(input.spec(), input.ledger(), old).remainingSpec();
+    if (input.isRemoved(old)) {
+      steps.succeed(result);
+    } else if (ClusterYaml.parse("cluster.yml", ClusterYaml.print(remaining))
+        instanceof ClusterSpecResult.Invalid(var problems)) {
+      steps.fail(
+          "cluster.yml is invalid without %s: %s; correct it, then run: pcctl node rm %1$s"
+              .formatted(old, problems.getFirst().message()));
+    } else {
+      steps.progress("removing the old node", 0, 0);
+      steps.addGuarded(
+          new WriteLedger(new LedgerEntry.NodeReplaced(steps.operation().id(), old, result)), old);
     }
   }
 

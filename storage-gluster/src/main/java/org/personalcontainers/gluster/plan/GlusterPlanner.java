@@ -23,10 +23,11 @@ public final class GlusterPlanner implements ResourcePlanner {
         input.spec().storage().volumes().values().stream()
             .filter(volume -> isReplicated(input, volume))
             .toList();
+    PoolView pool = new PoolView(input);
     if (volumes.isEmpty()) {
+      new BrickOperationPlanner(input, pool, builder).planRunning(List.of());
       return;
     }
-    PoolView pool = new PoolView(input);
     VolumeRecoveryPlanner recovery = new VolumeRecoveryPlanner(input, pool, builder);
     if (recovery.awaitIsolation()) {
       return;

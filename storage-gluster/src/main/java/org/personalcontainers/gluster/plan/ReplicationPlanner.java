@@ -55,7 +55,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
       return Set.of();
     }
     Optional<Operation> running =
-        input.ledger().operations().latestLike(task.get()).filter(Operation::isRunning);
+        input.ledger().operations().unfinishedLike(task.get()).filter(Operation::isRunning);
     if (running.isEmpty()) {
       OperationSteps.start(input, builder, context.subject(), task.get());
       return Set.of();

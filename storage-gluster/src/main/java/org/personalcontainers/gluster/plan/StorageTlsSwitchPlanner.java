@@ -73,14 +73,9 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
       }
     }
     Optional<String> missing =
-        input.ledger().operations().running().stream()
+        input.spec().nodes().keySet().stream()
+            .flatMap(node -> missingOn(node, enabled).stream())
             .findFirst()
-            .map(other -> "operation " + other.id() + " to finish")
-            .or(
-                () ->
-                    input.spec().nodes().keySet().stream()
-                        .flatMap(node -> missingOn(node, enabled).stream())
-                        .findFirst())
             .or(
                 () ->
                     new PoolView(input).isFullyConnected()

@@ -12,6 +12,7 @@ import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.step.Impact;
 
 /** The background jobs of a machine. A job takes a few seconds, and has its effect at the end. */
 final class SimJobs {
@@ -19,7 +20,7 @@ final class SimJobs {
 
   private final World world;
   private final Machine machine;
-  private final Map<JobId, Object> running = new LinkedHashMap<>();
+  private final Map<JobId, JobReport> running = new LinkedHashMap<>();
 
   SimJobs(World world, Machine machine) {
     this.world = world;
@@ -47,23 +48,23 @@ final class SimJobs {
   }
 
   List<JobReport> reports() {
-    return Stream.concat(
-            machine.disks().jobResults.stream(),
-            running.keySet().stream().map(id -> new JobReport(id, new JobStatus.Running(0, 0))))
-        .toList();
+    return Stream.concat(machine.disks().jobResults.stream(), running.values().stream()).toList();
   }
 
+  @SuppressWarnings("ReferenceEquality") // A restarted job has an equal report.
   void start(JobId id, BackgroundJob job) {
     if (reports().stream().anyMatch(report -> report.id().equals(id))) {
       return;
     }
-    Object process = new Object();
+    JobReport process =
+        new JobReport(id, new JobStatus.Running(0, 0), Impact.of(job) == Impact.DISRUPTIVE);
     running.put(id, process);
     machine.later(
         DURATION_MILLIS,
         () -> {
-          if (running.remove(id, process)) {
-            JobReport result = new JobReport(id, run(job));
+          if (running.get(id) == process) {
+            running.remove(id);
+            JobReport result = new JobReport(id, run(job), false);
             machine.disks().jobResults =
                 Stream.concat(machine.disks().jobResults.stream(), Stream.of(result)).toList();
             world.changed();

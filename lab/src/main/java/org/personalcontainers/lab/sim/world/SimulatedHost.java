@@ -41,7 +41,8 @@ import org.personalcontainers.core.step.MacvlanRoute;
 final class SimulatedHost implements HostSystem {
   private final World world;
   private final Machine machine;
-  private final MachineStatus healthy;
+  private MachineStatus healthy;
+  private int boots;
   private final SimMounts mounts;
   private final SimJobs jobs;
   private final CachedView<HostStatus> host;
@@ -54,13 +55,13 @@ final class SimulatedHost implements HostSystem {
     this.machine = machine;
     this.mounts = mounts;
     this.jobs = new SimJobs(world, machine);
-    this.healthy = healthy(machine.address());
+    this.healthy = healthy(machine.address(), boots);
     this.host = new CachedView<>(world, this::readHost);
     this.mounted = new CachedView<>(world, mounts::status);
     this.bricks = new CachedView<>(world, this::readBricks);
   }
 
-  private static MachineStatus healthy(IpAddress address) {
+  private static MachineStatus healthy(IpAddress address, int boots) {
     return new MachineStatus(
         1024,
         Fact.known(MachineStatus.MemoryLimits.ENFORCED),
@@ -72,7 +73,8 @@ final class SimulatedHost implements HostSystem {
         Optional.of(SortedCopies.copy(List.of("eth0"))),
         Optional.empty(),
         Optional.of(true),
-        Optional.of(true));
+        Optional.of(true),
+        Optional.of("boot-" + boots));
   }
 
   private Optional<String> unavailability() {
@@ -182,6 +184,7 @@ final class SimulatedHost implements HostSystem {
   }
 
   void powerOff() {
+    healthy = healthy(machine.address(), ++boots);
     jobs.powerOff();
     macvlanRoutes = new TreeSet<>();
   }

@@ -1,0 +1,29 @@
+package org.personalcontainers.core.operation;
+
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.VolumeName;
+
+/** What an operation works on. Operations whose scopes overlap never run at the same time. */
+public sealed interface OperationScope {
+  record OfVolume(VolumeName name) implements OperationScope {}
+
+  record OfStack(StackName name) implements OperationScope {}
+
+  /** The operation takes the node out of service. */
+  record OfNode(NodeName name) implements OperationScope {}
+
+  record OfCluster() implements OperationScope {}
+
+  /**
+   * The cluster overlaps everything. Any two nodes overlap, because a cluster may tolerate the loss
+   * of only one. A volume or a stack overlaps only itself, so it can be repaired while an operation
+   * on a node waits for that.
+   */
+  default boolean overlaps(OperationScope other) {
+    return this instanceof OfCluster
+        || other instanceof OfCluster
+        || (this instanceof OfNode && other instanceof OfNode)
+        || equals(other);
+  }
+}
