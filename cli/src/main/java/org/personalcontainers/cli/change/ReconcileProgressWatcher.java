@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.change;
 
 import java.time.Duration;
+import java.util.List;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
@@ -34,6 +35,9 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
 
   private static final Duration NO_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE);
   private static final Duration LONG_POLL = Duration.ofSeconds(5);
+
+  /** The leader normally plans a revision within this time, but waits longer for a frozen node. */
+  private static final Duration PLANNING_TIME = Duration.ofSeconds(2);
 
   private final CliConsole console;
   private final ProgressDisplay progress;
@@ -100,17 +104,20 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
     String hash = "";
     long startedAt = System.nanoTime();
     long changedAt = startedAt;
+    boolean current = false;
     while (true) {
-      ClusterStatus status = poller.next(hash, LONG_POLL);
+      ClusterStatus status = poller.next(hash, current ? LONG_POLL : PLANNING_TIME);
       boolean updated = !status.hash().equals(hash);
       if (updated) {
         hash = status.hash();
         changedAt = System.nanoTime();
       }
-      boolean current = status.revision() >= revision;
+      current = status.revision() >= revision;
       if (current && shouldShow(status, updated)) {
         progress.show(
             console.isTerminal() ? StatusTables.lines(status) : StatusTables.logLines(status));
+      } else if (!current && !updated) {
+        progress.show(List.of("Waiting for all nodes to report their status to the leader..."));
       }
       Duration unchangedFor = Duration.ofNanos(System.nanoTime() - changedAt);
       boolean withinTimeout = unchangedFor.compareTo(blockedTimeout()) < 0;
@@ -133,11 +140,11 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
 
   /**
    * The cluster can be blocked briefly between two steps, so that state is shown only if it
-   * persists.
+   * persists or a node is unreachable.
    */
   private boolean shouldShow(ClusterStatus status, boolean updated) {
     return status.state() == ClusterStatus.State.BLOCKED
-        ? !updated
+        ? !updated || status.nodes().stream().anyMatch(ReconcileProgressWatcher::isUnreachable)
         : updated || console.isTerminal();
   }
 
