@@ -14,6 +14,7 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.CommandTreeEntry;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.cli.context.ContextCommands;
 import org.personalcontainers.cli.network.NetworkCommands;
 import org.personalcontainers.cli.node.NodeCommands;
@@ -34,27 +35,31 @@ final class CommandDispatcher {
     this.console = console;
   }
 
-  static List<CommandTreeEntry> subcommands() {
+  static List<Subcommand<CommandTreeEntry>> subcommands() {
     return List.of(
-        new ClusterCommands(),
-        new NodeCommands(),
-        new NetworkCommands(),
-        new VolumeCommands(),
-        new StackCommands(),
-        new AppCommands(),
-        new SecretCommands(),
-        new RegistryCommands(),
-        new CertCommands(),
-        new AlertCommands(),
-        new OperationCommands(),
-        new UserCommands(),
-        new TokenCommands(),
-        new ContextCommands(),
-        new EventsCommand(),
-        new TopCommand(),
-        new UiCommand(),
-        new CompletionCommand(),
-        new VersionCommand());
+        new Subcommand<>("cluster", "Manage the cluster", new ClusterCommands()),
+        new Subcommand<>("node", "Manage nodes", new NodeCommands()),
+        new Subcommand<>("network", "Manage networks", new NetworkCommands()),
+        new Subcommand<>("volume", "Manage volumes", new VolumeCommands()),
+        new Subcommand<>("stack", "Manage stacks", new StackCommands()),
+        new Subcommand<>("app", "Manage single-image apps", new AppCommands()),
+        new Subcommand<>("secret", "Manage secrets", new SecretCommands()),
+        new Subcommand<>("registry", "Manage logins to image registries", new RegistryCommands()),
+        new Subcommand<>("cert", "Manage HTTPS certificates", new CertCommands()),
+        new Subcommand<>("alert", "List, test and mute alerts", new AlertCommands()),
+        new Subcommand<>("operation", "Manage long-running operations", new OperationCommands()),
+        new Subcommand<>("user", "Manage users", new UserCommands()),
+        new Subcommand<>("token", "Manage API tokens", new TokenCommands()),
+        new Subcommand<>("context", "Manage connections to remote clusters", new ContextCommands()),
+        new Subcommand<>("events", "Show recent cluster events", new EventsCommand()),
+        new Subcommand<>(
+            "top", "Show the live resource usage of nodes and services", new TopCommand()),
+        new Subcommand<>("ui", "Print a one-time login link to the web UI", new UiCommand()),
+        new Subcommand<>(
+            "completion",
+            "Print the completion script for bash, zsh or fish",
+            new CompletionCommand()),
+        new Subcommand<>("version", "Show the pcctl and Java versions", new VersionCommand()));
   }
 
   ExitCode run(List<String> args) {
@@ -69,7 +74,7 @@ final class CommandDispatcher {
   private ExitCode dispatch(List<String> rawArgs) {
     List<String> args =
         rawArgs.equals(List.of("--version")) ? List.of("version") : helpLast(rawArgs);
-    List<CommandTreeEntry> subcommands = subcommands();
+    List<Subcommand<CommandTreeEntry>> subcommands = subcommands();
     CommandListHelp help = CommandListHelp.ofRoot(subcommands);
     if (args.isEmpty()) {
       return print(help, console.err(), ExitCode.INVALID_INPUT);
@@ -82,25 +87,28 @@ final class CommandDispatcher {
       ShellCompleter.run(rest, console);
       return ExitCode.SUCCESS;
     }
-    CommandTreeEntry subcommand = require("pcctl", args, subcommands);
+    Subcommand<CommandTreeEntry> subcommand = require("pcctl", args, subcommands);
     // A pattern switch would make the JVM generate a class at every start, which the AOT cache
     // cannot store.
-    if (subcommand instanceof CliCommand command) {
-      return new CommandInvocation("pcctl " + args.getFirst(), command).run(rest, console);
+    if (subcommand.target() instanceof CliCommand command) {
+      return new CommandInvocation("pcctl " + args.getFirst(), subcommand.summary(), command)
+          .run(rest, console);
     }
-    return dispatchGroup((CommandGroup) subcommand, helpLast(rest));
+    List<Subcommand<CliCommand>> commands = ((CommandGroup) subcommand.target()).commands();
+    return dispatchGroup(subcommand, commands, helpLast(rest));
   }
 
-  private ExitCode dispatchGroup(CommandGroup group, List<String> args) {
+  private ExitCode dispatchGroup(
+      Subcommand<?> group, List<Subcommand<CliCommand>> commands, List<String> args) {
     if (args.isEmpty()) {
-      return print(CommandListHelp.of(group), console.err(), ExitCode.INVALID_INPUT);
+      return print(CommandListHelp.of(group, commands), console.err(), ExitCode.INVALID_INPUT);
     }
     if (isHelpRequest(args.getFirst())) {
-      return print(CommandListHelp.of(group), console.out(), ExitCode.SUCCESS);
+      return print(CommandListHelp.of(group, commands), console.out(), ExitCode.SUCCESS);
     }
     String path = "pcctl " + group.name();
-    return new CommandInvocation(
-            path + " " + args.getFirst(), require(path, args, group.commands()))
+    Subcommand<CliCommand> command = require(path, args, commands);
+    return new CommandInvocation(path + " " + args.getFirst(), command.summary(), command.target())
         .run(args.subList(1, args.size()), console);
   }
 
@@ -124,10 +132,10 @@ final class CommandDispatcher {
   }
 
   /** Finds a subcommand by its name or by Docker's name for it. */
-  static <W extends CommandTreeEntry> Optional<W> find(
-      String path, String name, List<W> subcommands) {
+  static <W extends CommandTreeEntry> Optional<Subcommand<W>> find(
+      String path, String name, List<Subcommand<W>> subcommands) {
     for (String candidate : List.of(name, DockerSyntax.commandName(path, name))) {
-      for (W subcommand : subcommands) {
+      for (Subcommand<W> subcommand : subcommands) {
         if (subcommand.name().equals(candidate)) {
           return Optional.of(subcommand);
         }
@@ -137,14 +145,14 @@ final class CommandDispatcher {
   }
 
   /** Returns the subcommand that the first argument names. */
-  private static <W extends CommandTreeEntry> W require(
-      String path, List<String> args, List<W> subcommands) {
+  private static <W extends CommandTreeEntry> Subcommand<W> require(
+      String path, List<String> args, List<Subcommand<W>> subcommands) {
     String name = args.getFirst();
-    Optional<W> found = find(path, name, subcommands);
+    Optional<Subcommand<W>> found = find(path, name, subcommands);
     if (found.isPresent()) {
       return found.get();
     }
-    List<String> known = new ArrayList<>(subcommands.stream().map(CommandTreeEntry::name).toList());
+    List<String> known = new ArrayList<>(subcommands.stream().map(Subcommand::name).toList());
     known.addAll(List.of("--help", "--version"));
     List<String> line = new ArrayList<>(List.of(path.split(" ", -1)));
     line.addAll(args);

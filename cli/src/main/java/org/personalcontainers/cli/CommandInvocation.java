@@ -6,6 +6,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -18,9 +19,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * Parses the arguments of one command and runs it. The path is the full command name, such as
  * {@code pcctl node ls}.
  */
-record CommandInvocation(String path, CliCommand command) {
+record CommandInvocation(String path, String summary, CliCommand command) {
   ExitCode run(List<String> rest, CliConsole console) {
-    CommandSpec spec = command.spec();
+    CommandSpec spec =
+        HelpPage.withSummary(path.substring(path.lastIndexOf(' ') + 1), summary, command);
     // Commands interpret arguments that start with @ themselves: an htpasswd file or an image
     // digest.
     CommandLine commandLine = new CommandLine(spec).setExpandAtFiles(false);

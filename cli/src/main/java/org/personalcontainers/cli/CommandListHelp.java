@@ -3,9 +3,9 @@ package org.personalcontainers.cli;
 import java.io.PrintStream;
 import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.CommandTreeEntry;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.command.Subcommand;
 
 /**
  * The help pages that list commands: {@code pcctl --help} and {@code pcctl GROUP --help}. They are
@@ -14,9 +14,9 @@ import org.personalcontainers.cli.command.ExitCode;
 record CommandListHelp(
     String path,
     String description,
-    List<? extends CommandTreeEntry> subcommands,
+    List<? extends Subcommand<?>> subcommands,
     List<String> examples) {
-  static CommandListHelp ofRoot(List<CommandTreeEntry> subcommands) {
+  static CommandListHelp ofRoot(List<Subcommand<CommandTreeEntry>> subcommands) {
     return new CommandListHelp(
         "pcctl",
         "Manage a highly available Docker Swarm on a few small machines.",
@@ -27,9 +27,9 @@ record CommandListHelp(
             "pcctl stack deploy --help"));
   }
 
-  static CommandListHelp of(CommandGroup group) {
+  static CommandListHelp of(Subcommand<?> group, List<Subcommand<CliCommand>> commands) {
     String path = "pcctl " + group.name();
-    List<CliCommand> commands = group.commands();
+
     return new CommandListHelp(
         path,
         group.summary() + ".",
@@ -51,7 +51,7 @@ record CommandListHelp(
     return path.equals("pcctl") ? " COMMAND [SUBCOMMAND] [OPTIONS]" : " COMMAND [OPTIONS]";
   }
 
-  private String formatRow(CommandTreeEntry subcommand) {
+  private String formatRow(Subcommand<?> subcommand) {
     int width = subcommands.stream().mapToInt(other -> other.name().length()).max().orElse(0);
     String gap = " ".repeat(width - subcommand.name().length() + 3);
     return "  " + subcommand.name() + gap + subcommand.summary() + "\n";

@@ -19,19 +19,8 @@ final class CompletionCommand implements CliCommand {
   static final List<String> SHELLS = List.of("bash", "zsh", "fish");
 
   @Override
-  public String name() {
-    return "completion";
-  }
-
-  @Override
-  public String summary() {
-    return "Print the completion script for bash, zsh or fish";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl completion [bash|zsh|fish]",
             List.of(
                 "The script completes commands and options, and the names of stacks, services,"

@@ -37,19 +37,8 @@ final class EventsCommand implements ApiGetCommand<EventList> {
       List.of("ID", "TIME", "SEVERITY", "TYPE", "SUBJECT", "ACTOR", "MESSAGE");
 
   @Override
-  public String name() {
-    return "events";
-  }
-
-  @Override
-  public String summary() {
-    return "Show recent cluster events";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl events [--follow] [--type TYPE] [--severity LEVEL] [--subject KIND[/NAME]]"
                 + " [--after ID] [--limit N] [--output FORMAT]",
             List.of(

@@ -8,6 +8,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.CommandTreeEntry;
+import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.core.compose.StackCatalogue;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,19 +44,21 @@ final class ShellCompleter {
     }
   }
 
-  private List<String> candidates(
-      String path, List<? extends CommandTreeEntry> entries, List<String> before) {
+  private <T extends CommandTreeEntry> List<String> candidates(
+      String path, List<Subcommand<T>> entries, List<String> before) {
     if (before.isEmpty()) {
       return entries.stream().map(entry -> entry.name() + "\t" + entry.summary()).toList();
     }
-    CommandTreeEntry entry = CommandDispatcher.find(path, before.getFirst(), entries).orElse(null);
-    List<String> rest = before.subList(1, before.size());
-    if (entry instanceof CommandGroup group) {
-      return candidates(path + " " + group.name(), group.commands(), rest);
+    Optional<Subcommand<T>> entry = CommandDispatcher.find(path, before.getFirst(), entries);
+    if (entry.isEmpty()) {
+      return List.of();
     }
-    return entry instanceof CliCommand command
-        ? candidates(path + " " + command.name(), command.spec(), rest)
-        : List.of();
+    String fullPath = path + " " + entry.get().name();
+    List<String> rest = before.subList(1, before.size());
+    CommandTreeEntry target = entry.get().target();
+    return target instanceof CommandGroup group
+        ? candidates(fullPath, group.commands(), rest)
+        : candidates(fullPath, ((CliCommand) target).spec(), rest);
   }
 
   private List<String> candidates(String path, CommandSpec spec, List<String> args) {

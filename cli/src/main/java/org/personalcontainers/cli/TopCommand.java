@@ -33,19 +33,8 @@ final class TopCommand implements ApiGetCommand<ClusterUsage> {
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
 
   @Override
-  public String name() {
-    return "top";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the live resource usage of nodes and services";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl top [--no-stream] [--output FORMAT]",
             List.of(
                 "On a terminal, the tables refresh every 2 seconds until you press Ctrl-C.",

@@ -16,19 +16,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl version}. */
 final class VersionCommand implements CliCommand {
   @Override
-  public String name() {
-    return "version";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the pcctl and Java versions";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl version [--output FORMAT]",
             List.of(),
             List.of("pcctl version", "pcctl version --output json"))

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.CommandTreeEntry;
+import org.personalcontainers.cli.command.Subcommand;
 
 /** Generates docs/reference/cli.md from the help pages. Rewrite it with {@code -Dgolden=write}. */
 final class CliReferenceTest {
@@ -41,32 +42,32 @@ final class CliReferenceTest {
   }
 
   private static String generate() {
-    List<CommandTreeEntry> subcommands = CommandDispatcher.subcommands();
+    List<Subcommand<CommandTreeEntry>> subcommands = CommandDispatcher.subcommands();
     StringBuilder page = new StringBuilder(INTRODUCTION).append(index("pcctl", subcommands));
-    for (CommandTreeEntry subcommand : subcommands) {
+    for (Subcommand<?> subcommand : subcommands) {
       String path = "pcctl " + subcommand.name();
       page.append("\n## ").append(path).append("\n\n");
       page.append(
-          switch (subcommand) {
+          switch (subcommand.target()) {
             case CliCommand _ -> help(subcommand.name(), "--help");
-            case CommandGroup group -> section(path, group);
+            case CommandGroup group -> section(path, subcommand.name(), group);
           });
     }
     return page.toString();
   }
 
-  private static String section(String path, CommandGroup group) {
+  private static String section(String path, String name, CommandGroup group) {
     StringBuilder section = new StringBuilder(index(path, group.commands()));
-    for (CliCommand command : group.commands()) {
+    for (Subcommand<?> command : group.commands()) {
       section.append("\n### %s %s\n\n".formatted(path, command.name()));
-      section.append(help(group.name(), command.name(), "--help"));
+      section.append(help(name, command.name(), "--help"));
     }
     return section.toString();
   }
 
-  private static String index(String parent, List<? extends CommandTreeEntry> subcommands) {
+  private static String index(String parent, List<? extends Subcommand<?>> subcommands) {
     StringBuilder table = new StringBuilder("| Command | Description |\n|---|---|\n");
-    for (CommandTreeEntry subcommand : subcommands) {
+    for (Subcommand<?> subcommand : subcommands) {
       String path = parent + " " + subcommand.name();
       String anchor = path.replace(' ', '-');
       table.append("| [%s](#%s) | %s |\n".formatted(path, anchor, subcommand.summary()));

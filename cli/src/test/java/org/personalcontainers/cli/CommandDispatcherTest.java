@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
-import org.personalcontainers.cli.command.CommandTreeEntry;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.command.Subcommand;
 
 /** Tests command lookup and the help pages. */
 final class CommandDispatcherTest {
@@ -32,7 +32,7 @@ final class CommandDispatcherTest {
     CliResult result = CliResult.run(help);
     assertEquals(ExitCode.SUCCESS, result.code());
     assertEquals("", result.err());
-    for (CommandTreeEntry subcommand : CommandDispatcher.subcommands()) {
+    for (Subcommand<?> subcommand : CommandDispatcher.subcommands()) {
       assertTrue(result.out().contains("  " + subcommand.name() + " "), result.out());
     }
     for (ExitCode code : ExitCode.values()) {
@@ -84,11 +84,11 @@ final class CommandDispatcherTest {
     return CommandDispatcher.subcommands().stream().flatMap(CommandDispatcherTest::commands);
   }
 
-  private static Stream<List<String>> commands(CommandTreeEntry subcommand) {
-    return switch (subcommand) {
-      case CliCommand command -> Stream.of(List.of(command.name()));
+  private static Stream<List<String>> commands(Subcommand<?> subcommand) {
+    return switch (subcommand.target()) {
+      case CliCommand _ -> Stream.of(List.of(subcommand.name()));
       case CommandGroup group ->
-          group.commands().stream().map(command -> List.of(group.name(), command.name()));
+          group.commands().stream().map(command -> List.of(subcommand.name(), command.name()));
     };
   }
 }

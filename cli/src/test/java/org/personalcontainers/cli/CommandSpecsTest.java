@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.CommandTreeEntry;
+import org.personalcontainers.cli.command.HelpPage;
+import org.personalcontainers.cli.command.Subcommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -85,12 +87,13 @@ final class CommandSpecsTest {
     }
   }
 
-  static Stream<CliCommand> commands() {
+  static Stream<Subcommand<CliCommand>> commands() {
     return CommandDispatcher.subcommands().stream()
         .flatMap(
             subcommand ->
-                switch (subcommand) {
-                  case CliCommand command -> Stream.of(command);
+                switch (subcommand.target()) {
+                  case CliCommand command ->
+                      Stream.of(new Subcommand<>(subcommand.name(), subcommand.summary(), command));
                   case CommandGroup group -> group.commands().stream();
                 });
   }
@@ -98,8 +101,9 @@ final class CommandSpecsTest {
   /** Otherwise picocli prints a warning with the help. */
   @ParameterizedTest
   @MethodSource("commands")
-  void helpLinesAreValidFormatStrings(CliCommand command) {
-    UsageMessageSpec usage = command.spec().usageMessage();
+  void helpLinesAreValidFormatStrings(Subcommand<CliCommand> command) {
+    UsageMessageSpec usage =
+        HelpPage.withSummary(command.name(), command.summary(), command.target()).usageMessage();
     Stream.of(usage.description(), usage.footer())
         .flatMap(Stream::of)
         .forEach(line -> assertDoesNotThrow(() -> line.formatted(), line));
@@ -108,23 +112,26 @@ final class CommandSpecsTest {
   /** The completion command prints a script. */
   @ParameterizedTest
   @MethodSource("commands")
-  void everyCommandHasOutputOption(CliCommand command) {
+  void everyCommandHasOutputOption(Subcommand<CliCommand> command) {
     boolean isScript = command.name().equals("completion");
-    assertEquals(!isScript, command.spec().optionsMap().containsKey("--output"), command.name());
+    assertEquals(
+        !isScript, command.target().spec().optionsMap().containsKey("--output"), command.name());
   }
 
   @ParameterizedTest
   @MethodSource("commands")
-  void everyChangingCommandHasDryRun(CliCommand command) {
+  void everyChangingCommandHasDryRun(Subcommand<CliCommand> command) {
     boolean changes = !READ_ONLY.contains(command.name());
-    assertEquals(changes, command.spec().optionsMap().containsKey("--dry-run"), command.name());
+    assertEquals(
+        changes, command.target().spec().optionsMap().containsKey("--dry-run"), command.name());
   }
 
-  private static <W extends CommandTreeEntry> W find(String name, List<W> subcommands) {
+  private static <W extends CommandTreeEntry> W find(String name, List<Subcommand<W>> subcommands) {
     return subcommands.stream()
         .filter(subcommand -> subcommand.name().equals(name))
         .findFirst()
-        .orElseThrow();
+        .orElseThrow()
+        .target();
   }
 
   /** A sentence can name a command without its arguments. */

@@ -8,6 +8,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -18,22 +19,14 @@ import picocli.CommandLine.ParseResult;
 /** The {@code pcctl alert} command group. */
 public final class AlertCommands implements CommandGroup {
   @Override
-  public String name() {
-    return "alert";
-  }
-
-  @Override
-  public String summary() {
-    return "List, test and mute alerts";
-  }
-
-  @Override
-  public List<CliCommand> commands() {
+  public List<Subcommand<CliCommand>> commands() {
     return List.of(
-        new AlertListCommand(),
-        new AlertTestCommand(),
-        new AlertMuteCommand(),
-        new AlertUnmuteCommand());
+        new Subcommand<>(
+            "ls", "List alert channels, unresolved alerts and mutes", new AlertListCommand()),
+        new Subcommand<>(
+            "test", "Send a test notification to each channel", new AlertTestCommand()),
+        new Subcommand<>("mute", "Send no alerts with a code for a time", new AlertMuteCommand()),
+        new Subcommand<>("unmute", "End a mute", new AlertUnmuteCommand()));
   }
 
   public static List<String> codes() {

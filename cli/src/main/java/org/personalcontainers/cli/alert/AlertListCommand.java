@@ -19,19 +19,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl alert ls}. */
 final class AlertListCommand implements ApiGetCommand<AlertList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List alert channels, unresolved alerts and mutes";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl alert ls [--output FORMAT]",
         List.of(
             "Channels are configured under alerts: in cluster.yml. A finding becomes an alert when",

@@ -26,20 +26,9 @@ final class AlertMuteCommand implements CliCommand {
   private static final String FOR = "--for";
 
   @Override
-  public String name() {
-    return "mute";
-  }
-
-  @Override
-  public String summary() {
-    return "Send no alerts with a code for a time";
-  }
-
-  @Override
   public CommandSpec spec() {
     return AlertCommands.addArguments(
         HelpPage.of(
-                this,
                 "pcctl alert mute CODE [--for DURATION] [OPTIONS]",
                 List.of(
                     "The findings still appear in pcctl cluster status, and are sent if they outlast",

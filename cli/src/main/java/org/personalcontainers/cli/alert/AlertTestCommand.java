@@ -21,19 +21,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl alert test}. */
 final class AlertTestCommand implements CliCommand {
   @Override
-  public String name() {
-    return "test";
-  }
-
-  @Override
-  public String summary() {
-    return "Send a test notification to each channel";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl alert test [--dry-run] [--output FORMAT]",
             List.of(
                 "The leader sends the notifications and calls the heartbeat URL.",

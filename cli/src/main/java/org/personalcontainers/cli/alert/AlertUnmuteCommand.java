@@ -19,20 +19,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl alert unmute}. */
 final class AlertUnmuteCommand implements CliCommand {
   @Override
-  public String name() {
-    return "unmute";
-  }
-
-  @Override
-  public String summary() {
-    return "End a mute";
-  }
-
-  @Override
   public CommandSpec spec() {
     return AlertCommands.addArguments(
         HelpPage.of(
-            this,
             "pcctl alert unmute CODE [OPTIONS]",
             List.of("Findings with this code that have lasted the grace period are then sent."),
             List.of("pcctl alert ls", "pcctl alert unmute NODE_UNREACHABLE")));

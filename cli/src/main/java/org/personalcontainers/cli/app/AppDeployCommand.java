@@ -18,20 +18,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl app deploy}. */
 final class AppDeployCommand implements CliCommand {
   @Override
-  public String name() {
-    return "deploy";
-  }
-
-  @Override
-  public String summary() {
-    return "Deploy an image and serve it on a domain";
-  }
-
-  @Override
   public CommandSpec spec() {
     CommandSpec spec =
         StackChangeFlow.helpPage(
-            this,
             "pcctl app deploy IMAGE --domain NAME [OPTIONS]",
             List.of(
                 "Generates a compose file from the options and deploys it as a stack; --show prints"

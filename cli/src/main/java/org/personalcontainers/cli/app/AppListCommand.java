@@ -22,19 +22,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl app ls}. */
 final class AppListCommand implements CliCommand {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List apps";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl app ls [--output FORMAT]",
         List.of("Lists the stacks that were created with pcctl app deploy."),
         List.of("pcctl app ls", "pcctl app ls --output json"));

@@ -15,20 +15,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl app logs}. */
 final class AppLogsCommand implements CliCommand {
   @Override
-  public String name() {
-    return "logs";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the logs of an app from all nodes";
-  }
-
-  @Override
   public CommandSpec spec() {
     CommandSpec spec =
         ApiGetCommand.helpPage(
-                this,
                 "pcctl app logs APP [-f] [OPTIONS]",
                 List.of("Works like pcctl stack logs."),
                 List.of("pcctl app logs podinfo", "pcctl app logs podinfo -f --tail 20"))

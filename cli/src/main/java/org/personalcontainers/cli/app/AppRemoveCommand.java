@@ -13,19 +13,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl app rm}. */
 final class AppRemoveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rm";
-  }
-
-  @Override
-  public String summary() {
-    return "Remove an app";
-  }
-
-  @Override
   public CommandSpec spec() {
     return StackChangeFlow.helpPage(
-            this,
             "pcctl app rm APP [OPTIONS]",
             List.of("Works like pcctl stack rm. Data on the cluster volume is kept."),
             List.of("pcctl app rm podinfo", "pcctl app rm podinfo --yes"))

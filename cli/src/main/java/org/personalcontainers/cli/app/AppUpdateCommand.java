@@ -17,20 +17,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl app update}. */
 final class AppUpdateCommand implements CliCommand {
   @Override
-  public String name() {
-    return "update";
-  }
-
-  @Override
-  public String summary() {
-    return "Change the image or settings of an app";
-  }
-
-  @Override
   public CommandSpec spec() {
     CommandSpec spec =
         StackChangeFlow.helpPage(
-            this,
             "pcctl app update APP [IMAGE|:TAG|@DIGEST] [OPTIONS]",
             List.of(
                 "Changes only what you name. All other settings are kept, including secret values."

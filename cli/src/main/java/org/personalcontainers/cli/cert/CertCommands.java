@@ -3,21 +3,14 @@ package org.personalcontainers.cli.cert;
 import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.command.Subcommand;
 
 /** The {@code pcctl cert} command group. */
 public final class CertCommands implements CommandGroup {
   @Override
-  public String name() {
-    return "cert";
-  }
-
-  @Override
-  public String summary() {
-    return "Manage HTTPS certificates";
-  }
-
-  @Override
-  public List<CliCommand> commands() {
-    return List.of(new CertListCommand(), new CertRenewCommand());
+  public List<Subcommand<CliCommand>> commands() {
+    return List.of(
+        new Subcommand<>("ls", "List certificates and their order status", new CertListCommand()),
+        new Subcommand<>("renew", "Order a certificate now", new CertRenewCommand()));
   }
 }

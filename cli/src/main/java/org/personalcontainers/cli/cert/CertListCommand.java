@@ -23,19 +23,8 @@ final class CertListCommand implements ApiGetCommand<CertificateList> {
   private static final String NONE = "-";
 
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List certificates and their order status";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl cert ls [--output FORMAT]",
         List.of(
             "A certificate is ordered for each domain in the labels of deployed services,",

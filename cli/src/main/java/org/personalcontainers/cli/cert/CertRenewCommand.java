@@ -20,19 +20,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl cert renew}. */
 final class CertRenewCommand implements CliCommand {
   @Override
-  public String name() {
-    return "renew";
-  }
-
-  @Override
-  public String summary() {
-    return "Order a certificate now";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl cert renew NAME [--dry-run] [--output FORMAT]",
             List.of(
                 "Certificates are renewed automatically after two thirds of their lifetime.",

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
@@ -40,8 +39,8 @@ public final class SpecChangeFlow {
 
   /** Returns a help page with the options that all spec changes share. */
   public static CommandSpec helpPage(
-      CliCommand command, String synopsis, List<String> description, List<String> examples) {
-    return HelpPage.of(command, synopsis, description, examples)
+      String synopsis, List<String> description, List<String> examples) {
+    return HelpPage.of(synopsis, description, examples)
         .addOption(CliOptions.yes())
         .addOption(CliOptions.dryRun())
         .addOption(CliOptions.noWait())

@@ -42,9 +42,8 @@ public interface ApiGetCommand<T> extends CliCommand {
   }
 
   /** Returns a help page with the options that all query commands share. */
-  static CommandSpec helpPage(
-      CliCommand command, String synopsis, List<String> description, List<String> examples) {
-    return HelpPage.of(command, synopsis, description, examples)
+  static CommandSpec helpPage(String synopsis, List<String> description, List<String> examples) {
+    return HelpPage.of(synopsis, description, examples)
         .addOption(OutputFormat.option())
         .addOption(EndpointResolver.option());
   }

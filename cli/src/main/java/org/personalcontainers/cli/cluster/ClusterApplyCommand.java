@@ -21,19 +21,8 @@ final class ClusterApplyCommand implements CliCommand {
   private static final String REVISION = "--revision";
 
   @Override
-  public String name() {
-    return "apply";
-  }
-
-  @Override
-  public String summary() {
-    return "Apply a cluster.yml and wait for the cluster to converge";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl cluster apply --file FILE [--revision N] [OPTIONS]",
             List.of(
                 "Shows the diff and the plan, then asks for confirmation. An unchanged file has no"

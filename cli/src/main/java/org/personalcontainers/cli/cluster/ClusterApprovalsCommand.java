@@ -15,19 +15,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl cluster approvals}. */
 final class ClusterApprovalsCommand implements ApiGetCommand<ApprovalList> {
   @Override
-  public String name() {
-    return "approvals";
-  }
-
-  @Override
-  public String summary() {
-    return "List steps that need approval";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl cluster approvals [--output FORMAT]",
         List.of(
             "An approval is valid only for one step, the listed resources and the current revision"

@@ -21,19 +21,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl cluster approve}. */
 final class ClusterApproveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "approve";
-  }
-
-  @Override
-  public String summary() {
-    return "Approve a destructive or disruptive step";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl cluster approve ID [--yes] [--dry-run] [--output FORMAT]",
             List.of(
                 "The approval is valid for one step, one use and the current revision of"

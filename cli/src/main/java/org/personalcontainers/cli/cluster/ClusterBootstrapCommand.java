@@ -65,16 +65,8 @@ final class ClusterBootstrapCommand implements CliCommand {
     return new ClusterBootstrapCommand(true);
   }
 
-  @Override
-  public String name() {
+  private String name() {
     return adopt ? "adopt" : "bootstrap";
-  }
-
-  @Override
-  public String summary() {
-    return adopt
-        ? "Create a cluster from an existing swarm and its Gluster volumes"
-        : "Create a cluster from this node and all pending nodes";
   }
 
   @Override
@@ -96,7 +88,6 @@ final class ClusterBootstrapCommand implements CliCommand {
 
   private CommandSpec bootstrapHelp() {
     return HelpPage.of(
-        this,
         "pcctl cluster bootstrap [--file FILE] [--yes] [OPTIONS]",
         List.of(
             "Lists the nodes that sent a join request with a valid key, shows the plan and any"
@@ -117,7 +108,6 @@ final class ClusterBootstrapCommand implements CliCommand {
 
   private CommandSpec adoptHelp() {
     return HelpPage.of(
-        this,
         "pcctl cluster adopt [--file FILE] [--yes] [OPTIONS]",
         List.of(
             "Install the packages and join.yml on every node of the swarm, then run this on a swarm manager.",

@@ -3,35 +3,57 @@ package org.personalcontainers.cli.cluster;
 import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.command.Subcommand;
 
 /** The {@code pcctl cluster} command group. */
 public final class ClusterCommands implements CommandGroup {
   @Override
-  public String name() {
-    return "cluster";
-  }
-
-  @Override
-  public String summary() {
-    return "Manage the cluster";
-  }
-
-  @Override
-  public List<CliCommand> commands() {
+  public List<Subcommand<CliCommand>> commands() {
     return List.of(
-        ClusterBootstrapCommand.bootstrap(),
-        ClusterBootstrapCommand.adopt(),
-        new ClusterKeyCommand(),
-        new ClusterShowCommand(),
-        new ClusterEditCommand(),
-        new ClusterPlanCommand(),
-        new ClusterApplyCommand(),
-        new ClusterApprovalsCommand(),
-        new ClusterApproveCommand(),
-        new ClusterStatusCommand(),
-        new ClusterDoctorCommand(),
-        new ClusterHistoryCommand(),
-        new ClusterRollbackCommand(),
-        new ClusterRecoverCommand());
+        new Subcommand<>(
+            "bootstrap",
+            "Create a cluster from this node and all pending nodes",
+            ClusterBootstrapCommand.bootstrap()),
+        new Subcommand<>(
+            "adopt",
+            "Create a cluster from an existing swarm and its Gluster volumes",
+            ClusterBootstrapCommand.adopt()),
+        new Subcommand<>("key", "Create, list or revoke join keys", new ClusterKeyCommand()),
+        new Subcommand<>(
+            "show", "Show cluster.yml with all defaults filled in", new ClusterShowCommand()),
+        new Subcommand<>(
+            "edit",
+            "Edit cluster.yml and wait for the cluster to converge",
+            new ClusterEditCommand()),
+        new Subcommand<>(
+            "plan", "Show the steps needed to reach the desired state", new ClusterPlanCommand()),
+        new Subcommand<>(
+            "apply",
+            "Apply a cluster.yml and wait for the cluster to converge",
+            new ClusterApplyCommand()),
+        new Subcommand<>(
+            "approvals", "List steps that need approval", new ClusterApprovalsCommand()),
+        new Subcommand<>(
+            "approve", "Approve a destructive or disruptive step", new ClusterApproveCommand()),
+        new Subcommand<>(
+            "status",
+            "Show the health of the cluster, its nodes and its problems",
+            new ClusterStatusCommand()),
+        new Subcommand<>(
+            "doctor",
+            "Check the nodes, the network, the volumes and the ingress",
+            new ClusterDoctorCommand()),
+        new Subcommand<>(
+            "history",
+            "List revisions of cluster.yml, or show one revision",
+            new ClusterHistoryCommand()),
+        new Subcommand<>(
+            "rollback",
+            "Roll back cluster.yml to an earlier revision",
+            new ClusterRollbackCommand()),
+        new Subcommand<>(
+            "recover",
+            "Recover from lost managers, lost Raft logs or an old disk image",
+            new ClusterRecoverCommand()));
   }
 }

@@ -38,19 +38,8 @@ final class ClusterDoctorCommand implements CliCommand {
   private static final DiagnosticCheck MANAGER = DiagnosticCheck.ofCluster("manager");
 
   @Override
-  public String name() {
-    return "doctor";
-  }
-
-  @Override
-  public String summary() {
-    return "Check the nodes, the network, the volumes and the ingress";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl cluster doctor [--local] [--bundle FILE] [OPTIONS]",
             List.of(
                 "Checks the configuration of each node, and tests the ports between nodes, the overlay network, the volumes, DNS and the ingress.",

@@ -41,19 +41,8 @@ final class ClusterEditCommand implements CliCommand {
   private static final String TRAP_SIGINT = "trap : INT; ";
 
   @Override
-  public String name() {
-    return "edit";
-  }
-
-  @Override
-  public String summary() {
-    return "Edit cluster.yml and wait for the cluster to converge";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-        this,
         "pcctl cluster edit [OPTIONS]",
         List.of(
             "Opens $VISUAL or $EDITOR, falling back to nano or vi.",

@@ -23,19 +23,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl cluster history}. */
 final class ClusterHistoryCommand implements ApiGetCommand<RevisionList> {
   @Override
-  public String name() {
-    return "history";
-  }
-
-  @Override
-  public String summary() {
-    return "List revisions of cluster.yml, or show one revision";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl cluster history [REVISION] [--output FORMAT]",
             List.of(
                 "With a revision number, prints that cluster.yml as it was written, and its diff."),

@@ -37,19 +37,8 @@ final class ClusterKeyCommand implements CliCommand {
   private static final String NEW_CLUSTER = "--new-cluster";
 
   @Override
-  public String name() {
-    return "key";
-  }
-
-  @Override
-  public String summary() {
-    return "Create, list or revoke join keys";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl cluster key [ls | revoke ID] [OPTIONS]",
             List.of(
                 "A new node joins the cluster with a join key in its join.yml. By default, a key is"

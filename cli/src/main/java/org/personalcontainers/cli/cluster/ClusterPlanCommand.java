@@ -23,19 +23,8 @@ final class ClusterPlanCommand implements CliCommand {
   private static final String FILE = "--file";
 
   @Override
-  public String name() {
-    return "plan";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the steps needed to reach the desired state";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl cluster plan [--file FILE] [--output FORMAT]",
             List.of(
                 "Lists the steps that the cluster would run, without changing anything.",

@@ -30,19 +30,8 @@ final class ClusterRecoverCommand implements CliCommand {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   @Override
-  public String name() {
-    return "recover";
-  }
-
-  @Override
-  public String summary() {
-    return "Recover from lost managers, lost Raft logs or an old disk image";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl cluster recover [--yes] [--dry-run] [OPTIONS]",
             List.of(
                 "Diagnoses the cluster, shows what would be lost, and asks for confirmation. Run it on a manager node.",

@@ -19,19 +19,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl cluster rollback}. */
 final class ClusterRollbackCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rollback";
-  }
-
-  @Override
-  public String summary() {
-    return "Roll back cluster.yml to an earlier revision";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl cluster rollback [REVISION] [OPTIONS]",
             List.of(
                 "The rollback is saved as a new revision, so no history is lost.",

@@ -22,19 +22,8 @@ final class ClusterShowCommand implements CliCommand {
   private static final String FILE = "--file";
 
   @Override
-  public String name() {
-    return "show";
-  }
-
-  @Override
-  public String summary() {
-    return "Show cluster.yml with all defaults filled in";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl cluster show [--file FILE] [--output FORMAT]",
             List.of(
                 "Shows the source of each value: a line in the file or a default.",

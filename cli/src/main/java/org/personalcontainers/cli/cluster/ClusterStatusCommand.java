@@ -30,19 +30,8 @@ final class ClusterStatusCommand implements ApiGetCommand<ClusterStatus> {
   private static final Duration TIME_LIMIT = Duration.ofSeconds(9);
 
   @Override
-  public String name() {
-    return "status";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the health of the cluster, its nodes and its problems";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl cluster status [--watch] [--output FORMAT]",
             List.of(
                 "The health is HEALTHY, DEGRADED or CRITICAL. Each problem is listed as a finding, with",

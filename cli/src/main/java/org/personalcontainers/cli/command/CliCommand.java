@@ -6,8 +6,8 @@ import picocli.CommandLine.ParseResult;
 /** A command that can be run. Each command has its own class. */
 public non-sealed interface CliCommand extends CommandTreeEntry {
   /**
-   * Returns the options and the help page. The spec is built programmatically and on demand,
-   * because reading annotations would take longer than the rest of startup.
+   * Returns the options and the help page, without the summary. The spec is built programmatically
+   * and on demand, because reading annotations would take longer than the rest of startup.
    */
   CommandSpec spec();
 

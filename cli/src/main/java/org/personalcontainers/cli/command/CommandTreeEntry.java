@@ -1,9 +1,4 @@
 package org.personalcontainers.cli.command;
 
 /** An entry in the command tree: a command group or a command. */
-public sealed interface CommandTreeEntry permits CommandGroup, CliCommand {
-  String name();
-
-  /** Returns the one-line description for the command list in the help. */
-  String summary();
-}
+public sealed interface CommandTreeEntry permits CommandGroup, CliCommand {}

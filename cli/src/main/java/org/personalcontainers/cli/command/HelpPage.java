@@ -14,12 +14,11 @@ public final class HelpPage {
   private HelpPage() {}
 
   /** Returns a spec with only the help option. The command adds its own options. */
-  public static CommandSpec of(
-      CliCommand command, String synopsis, List<String> description, List<String> examples) {
-    CommandSpec spec = CommandSpec.create().name(command.name());
+  public static CommandSpec of(String synopsis, List<String> description, List<String> examples) {
+    CommandSpec spec = CommandSpec.create();
     spec.usageMessage()
         .customSynopsis(synopsis)
-        .description(descriptionLines(command, description))
+        .description(descriptionLines(description))
         .parameterListHeading("%nArguments:%n")
         .optionListHeading("%nOptions:%n")
         .exitCodeListHeading("%nExit codes:%n")
@@ -29,9 +28,18 @@ public final class HelpPage {
     return spec.addOption(help());
   }
 
+  /** Returns the complete spec of a command. Its description starts with the summary. */
+  public static CommandSpec withSummary(String name, String summary, CliCommand command) {
+    CommandSpec spec = command.spec().name(name);
+    List<String> lines = new ArrayList<>(List.of("", escape(summary) + "."));
+    lines.addAll(List.of(spec.usageMessage().description()));
+    spec.usageMessage().description(lines.toArray(String[]::new));
+    return spec;
+  }
+
   /** Joins the sentences into paragraphs. An empty string starts a new paragraph. */
-  private static String[] descriptionLines(CliCommand command, List<String> sentences) {
-    List<String> lines = new ArrayList<>(List.of("", command.summary() + "."));
+  private static String[] descriptionLines(List<String> sentences) {
+    List<String> lines = new ArrayList<>();
     if (!sentences.isEmpty()) {
       for (String paragraph : String.join("\n", sentences).split("\n\n", -1)) {
         lines.add("");

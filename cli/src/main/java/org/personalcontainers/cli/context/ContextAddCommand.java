@@ -20,19 +20,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl context add}. */
 final class ContextAddCommand implements CliCommand {
   @Override
-  public String name() {
-    return "add";
-  }
-
-  @Override
-  public String summary() {
-    return "Add a context using an enrollment code";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl context add NAME https://MANAGER:7670 [OPTIONS]",
             List.of(
                 "Prompts for the code from pcctl user add or pcctl user enroll, or reads it from"

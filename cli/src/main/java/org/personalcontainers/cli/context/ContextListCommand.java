@@ -22,19 +22,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl context ls}. */
 final class ContextListCommand implements CliCommand {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List contexts";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl context ls [--output FORMAT]",
             List.of(
                 "On a manager node, pcctl uses the local cluster regardless of the current"

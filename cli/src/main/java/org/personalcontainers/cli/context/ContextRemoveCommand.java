@@ -16,19 +16,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl context rm}. */
 final class ContextRemoveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rm";
-  }
-
-  @Override
-  public String summary() {
-    return "Remove a context and its credentials";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl context rm NAME [--dry-run] [--output FORMAT]",
             List.of(
                 "Deletes the private key. The certificate is not revoked and stays valid until it"

@@ -15,19 +15,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl context use}. */
 final class ContextUseCommand implements CliCommand {
   @Override
-  public String name() {
-    return "use";
-  }
-
-  @Override
-  public String summary() {
-    return "Set the current context";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl context use NAME [--dry-run] [--output FORMAT]",
             List.of(
                 "On a manager node, pcctl uses the local cluster regardless of the current"

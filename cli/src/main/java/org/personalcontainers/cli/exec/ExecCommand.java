@@ -41,16 +41,6 @@ public record ExecCommand(boolean isApp) implements CliCommand {
     return new ExecCommand(true);
   }
 
-  @Override
-  public String name() {
-    return "exec";
-  }
-
-  @Override
-  public String summary() {
-    return "Run a command in a container of " + (isApp ? "an app" : "a stack") + ", on any node";
-  }
-
   private String synopsis() {
     return "pcctl %s exec [OPTIONS] %s COMMAND [ARG...]"
         .formatted(isApp ? "app" : "stack", isApp ? "APP" : "STACK SERVICE");
@@ -64,7 +54,6 @@ public record ExecCommand(boolean isApp) implements CliCommand {
   public CommandSpec spec() {
     CommandSpec spec =
         ApiGetCommand.helpPage(
-            this,
             synopsis(),
             List.of(
                 "Works like docker exec, and exits with the exit code of the command.",

@@ -60,19 +60,8 @@ public final class NodeInstallCommand implements CliCommand {
               + " contains a new join key, so use the same output for all machines.");
 
   @Override
-  public String name() {
-    return "install";
-  }
-
-  @Override
-  public String summary() {
-    return "Install nodes over SSH, or print cloud-init user-data";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl node install [USER@]HOST... | --cloud-init [OPTIONS]",
             DESCRIPTION,
             List.of(

@@ -17,19 +17,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl network ls}. */
 final class NetworkListCommand implements ApiGetCommand<NetworkList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List networks";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl network ls [--output FORMAT]",
         List.of(),
         List.of("pcctl network ls", "pcctl network ls --output json"));

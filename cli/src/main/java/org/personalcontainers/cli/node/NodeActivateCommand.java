@@ -12,19 +12,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl node activate}. */
 final class NodeActivateCommand implements CliCommand {
   @Override
-  public String name() {
-    return "activate";
-  }
-
-  @Override
-  public String summary() {
-    return "Allow tasks to run on a node again";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl node activate NODE [OPTIONS]",
             List.of("Reverses pcctl node drain."),
             List.of("pcctl node activate pi3", "pcctl node activate pi3 --dry-run"))

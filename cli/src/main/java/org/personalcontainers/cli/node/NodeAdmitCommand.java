@@ -12,19 +12,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl node admit}. */
 final class NodeAdmitCommand implements CliCommand {
   @Override
-  public String name() {
-    return "admit";
-  }
-
-  @Override
-  public String summary() {
-    return "Admit a pending node whose join key has expired";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl node admit NODE [OPTIONS]",
             List.of(
                 "The node must have a pending join request. To verify the node's key fingerprint,"

@@ -12,19 +12,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl node drain}. */
 final class NodeDrainCommand implements CliCommand {
   @Override
-  public String name() {
-    return "drain";
-  }
-
-  @Override
-  public String summary() {
-    return "Move all tasks off a node";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl node drain NODE [OPTIONS]",
             List.of(
                 "Fails if no other node can run tasks. To reverse it, use pcctl node activate.",

@@ -20,19 +20,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl node label}. */
 final class NodeLabelCommand implements CliCommand {
   @Override
-  public String name() {
-    return "label";
-  }
-
-  @Override
-  public String summary() {
-    return "Add or remove node labels";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl node label NODE NAME=VALUE... NAME-... [OPTIONS]",
             List.of("To remove a label, append a hyphen to its name."),
             List.of("pcctl node label pi2 media=true disk=ssd", "pcctl node label pi2 media-"))

@@ -17,19 +17,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl node ls}. */
 final class NodeListCommand implements ApiGetCommand<NodeList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List nodes and pending join requests";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl node ls [--output FORMAT]",
         List.of(),
         List.of("pcctl node ls", "pcctl node ls --output json"));

@@ -12,19 +12,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl node rm}. */
 final class NodeRemoveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rm";
-  }
-
-  @Override
-  public String summary() {
-    return "Remove a node from the cluster";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl node rm NODE [OPTIONS]",
             List.of(
                 "Fails if the node holds a needed replica of a volume or is needed for quorum.",

@@ -25,19 +25,8 @@ final class NodeReplaceCommand implements CliCommand {
   private static final String WITH = "--with";
 
   @Override
-  public String name() {
-    return "replace";
-  }
-
-  @Override
-  public String summary() {
-    return "Replace a node with a new machine or with another node";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl node replace NODE [--with NODE] [OPTIONS]",
             List.of(
                 "With --with, moves the node's bricks and labels to another member, and then removes the node from the cluster.",

@@ -16,19 +16,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl node safe}. */
 final class NodeSafeCommand implements ApiGetCommand<NodeSafety> {
   @Override
-  public String name() {
-    return "safe";
-  }
-
-  @Override
-  public String summary() {
-    return "Check whether a node can be powered off now";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl node safe NODE [--output FORMAT]",
             List.of(
                 "It is safe if the managers, the swarm and every volume keep their quorum without the",

@@ -17,19 +17,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl node show}. */
 final class NodeShowCommand implements ApiGetCommand<NodeDetails> {
   @Override
-  public String name() {
-    return "show";
-  }
-
-  @Override
-  public String summary() {
-    return "Show details of a node";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl node show NODE [--output FORMAT]",
             List.of(),
             List.of("pcctl node show pi2", "pcctl node show pi2 --output json"))

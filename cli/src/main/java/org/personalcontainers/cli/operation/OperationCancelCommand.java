@@ -18,20 +18,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl operation cancel}. */
 final class OperationCancelCommand implements CliCommand {
   @Override
-  public String name() {
-    return "cancel";
-  }
-
-  @Override
-  public String summary() {
-    return "Cancel a running operation";
-  }
-
-  @Override
   public CommandSpec spec() {
     return OperationCommands.withIdArgument(
             ApiGetCommand.helpPage(
-                this,
                 "pcctl operation cancel ID [--yes] [--dry-run] [--output FORMAT]",
                 List.of(
                     "Stops the operation and its jobs. Steps that have already run are not undone. An",

@@ -5,6 +5,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.InvalidValueException;
 import picocli.CommandLine.Model.CommandSpec;
@@ -13,22 +14,13 @@ import picocli.CommandLine.ParseResult;
 /** The {@code pcctl operation} command group. */
 public final class OperationCommands implements CommandGroup {
   @Override
-  public String name() {
-    return "operation";
-  }
-
-  @Override
-  public String summary() {
-    return "Manage long-running operations";
-  }
-
-  @Override
-  public List<CliCommand> commands() {
+  public List<Subcommand<CliCommand>> commands() {
     return List.of(
-        new OperationListCommand(),
-        new OperationShowCommand(),
-        new OperationCancelCommand(),
-        new OperationRetryCommand());
+        new Subcommand<>("ls", "List running and recent operations", new OperationListCommand()),
+        new Subcommand<>("show", "Show an operation and its progress", new OperationShowCommand()),
+        new Subcommand<>("cancel", "Cancel a running operation", new OperationCancelCommand()),
+        new Subcommand<>(
+            "retry", "Start a failed or canceled operation again", new OperationRetryCommand()));
   }
 
   static CommandSpec withIdArgument(CommandSpec spec) {

@@ -15,19 +15,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl operation ls}. */
 final class OperationListCommand implements ApiGetCommand<OperationList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List running and recent operations";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl operation ls [--output FORMAT]",
         List.of(
             "An operation is long-running work, such as moving a brick. It runs on the cluster, and",

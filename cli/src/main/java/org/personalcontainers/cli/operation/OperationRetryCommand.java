@@ -18,20 +18,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl operation retry}. */
 final class OperationRetryCommand implements CliCommand {
   @Override
-  public String name() {
-    return "retry";
-  }
-
-  @Override
-  public String summary() {
-    return "Start a failed or canceled operation again";
-  }
-
-  @Override
   public CommandSpec spec() {
     return OperationCommands.withIdArgument(
             ApiGetCommand.helpPage(
-                this,
                 "pcctl operation retry ID [--yes] [--dry-run] [--output FORMAT]",
                 List.of(
                     "If an operation that cluster.yml requires fails or is canceled, the cluster waits for",

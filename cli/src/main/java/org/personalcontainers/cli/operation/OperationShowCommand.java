@@ -26,20 +26,9 @@ final class OperationShowCommand implements ApiGetCommand<OperationList.Item> {
   private static final String WATCH = "--watch";
 
   @Override
-  public String name() {
-    return "show";
-  }
-
-  @Override
-  public String summary() {
-    return "Show an operation and its progress";
-  }
-
-  @Override
   public CommandSpec spec() {
     return OperationCommands.withIdArgument(
             ApiGetCommand.helpPage(
-                this,
                 "pcctl operation show ID [--watch [--yes]] [--output FORMAT]",
                 List.of(
                     "With --watch, follows the operation and prompts for its approvals. The exit code is",

@@ -6,6 +6,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -15,19 +16,12 @@ import picocli.CommandLine.ParseResult;
 /** The {@code pcctl registry} command group. */
 public final class RegistryCommands implements CommandGroup {
   @Override
-  public String name() {
-    return "registry";
-  }
-
-  @Override
-  public String summary() {
-    return "Manage logins to image registries";
-  }
-
-  @Override
-  public List<CliCommand> commands() {
+  public List<Subcommand<CliCommand>> commands() {
     return List.of(
-        new RegistryLoginCommand(), new RegistryListCommand(), new RegistryLogoutCommand());
+        new Subcommand<>("login", "Log the cluster in to a registry", new RegistryLoginCommand()),
+        new Subcommand<>("ls", "List registry logins", new RegistryListCommand()),
+        new Subcommand<>(
+            "logout", "Log the cluster out of a registry", new RegistryLogoutCommand()));
   }
 
   /** Adds the arguments that login and logout share. */

@@ -15,19 +15,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl registry ls}. */
 final class RegistryListCommand implements ApiGetCommand<RegistryList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List registry logins";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl registry ls [--output FORMAT]",
         List.of("Passwords are never displayed."),
         List.of("pcctl registry ls", "pcctl registry ls --output json"));

@@ -31,20 +31,9 @@ final class RegistryLoginCommand implements CliCommand {
   private static final int MAX_PASSWORD_BYTES = 64 * 1024;
 
   @Override
-  public String name() {
-    return "login";
-  }
-
-  @Override
-  public String summary() {
-    return "Log the cluster in to a registry";
-  }
-
-  @Override
   public CommandSpec spec() {
     return RegistryCommands.addArguments(
         HelpPage.of(
-                this,
                 "pcctl registry login [REGISTRY] [OPTIONS]",
                 List.of(
                     "Verifies the credentials and stores them encrypted. All nodes then use them to"

@@ -19,20 +19,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl registry logout}. */
 final class RegistryLogoutCommand implements CliCommand {
   @Override
-  public String name() {
-    return "logout";
-  }
-
-  @Override
-  public String summary() {
-    return "Log the cluster out of a registry";
-  }
-
-  @Override
   public CommandSpec spec() {
     return RegistryCommands.addArguments(
         HelpPage.of(
-            this,
             "pcctl registry logout [REGISTRY] [OPTIONS]",
             List.of(
                 "Removes the credentials from the cluster and its services. Containers keep"

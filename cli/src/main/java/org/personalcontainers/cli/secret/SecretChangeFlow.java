@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
@@ -33,9 +32,8 @@ import picocli.CommandLine.ParseResult;
 
 /** Sets the value of a secret and waits until the stacks that use it are running again. */
 record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) {
-  static CommandSpec helpPage(
-      CliCommand command, String synopsis, List<String> description, List<String> examples) {
-    return SecretInput.addOptions(HelpPage.of(command, synopsis, description, examples))
+  static CommandSpec helpPage(String synopsis, List<String> description, List<String> examples) {
+    return SecretInput.addOptions(HelpPage.of(synopsis, description, examples))
         .addOption(CliOptions.yes())
         .addOption(CliOptions.dryRun())
         .addOption(CliOptions.noWait())

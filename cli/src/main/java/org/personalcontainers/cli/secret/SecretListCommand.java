@@ -17,19 +17,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl secret ls}. */
 final class SecretListCommand implements ApiGetCommand<SecretList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List secrets";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl secret ls [--output FORMAT]",
         List.of("Shows which stacks use each secret. Secret values are never displayed."),
         List.of("pcctl secret ls", "pcctl secret ls --output json"));

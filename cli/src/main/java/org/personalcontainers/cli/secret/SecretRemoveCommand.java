@@ -22,19 +22,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl secret rm}. */
 final class SecretRemoveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rm";
-  }
-
-  @Override
-  public String summary() {
-    return "Remove a secret";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl secret rm NAME [OPTIONS]",
             List.of("Fails if a stack uses the secret. The value cannot be restored."),
             List.of("pcctl secret rm token", "pcctl secret rm token --dry-run"))

@@ -10,19 +10,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl secret rotate}. */
 final class SecretRotateCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rotate";
-  }
-
-  @Override
-  public String summary() {
-    return "Change the value of an existing secret";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SecretChangeFlow.helpPage(
-        this,
         "pcctl secret rotate NAME [--from-file FILE | --random] [OPTIONS]",
         List.of(
             "Works like pcctl secret set. It asks for confirmation, so scripts must pass --yes.",

@@ -10,19 +10,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl secret set}. */
 final class SecretSetCommand implements CliCommand {
   @Override
-  public String name() {
-    return "set";
-  }
-
-  @Override
-  public String summary() {
-    return "Create or update a secret";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SecretChangeFlow.helpPage(
-        this,
         "pcctl secret set NAME [--from-file FILE | --random] [OPTIONS]",
         List.of(
             "Prompts for the value or reads it from standard input. The value is never displayed.",

@@ -23,19 +23,8 @@ final class StackCatalogueCommand implements CliCommand {
   private static final String COMPOSE = "--compose";
 
   @Override
-  public String name() {
-    return "catalogue";
-  }
-
-  @Override
-  public String summary() {
-    return "List the built-in stacks, or describe one";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl stack catalogue [ENTRY] [OPTIONS]",
             List.of(
                 "With a name, prints the stack's README, which lists its settings.",

@@ -9,7 +9,6 @@ import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliMessageFormatter;
@@ -54,8 +53,8 @@ public record StackChangeFlow(
   }
 
   public static CommandSpec helpPage(
-      CliCommand command, String synopsis, List<String> description, List<String> examples) {
-    return HelpPage.of(command, synopsis, description, examples)
+      String synopsis, List<String> description, List<String> examples) {
+    return HelpPage.of(synopsis, description, examples)
         .addOption(CliOptions.yes())
         .addOption(CliOptions.dryRun())
         .addOption(CliOptions.noWait())

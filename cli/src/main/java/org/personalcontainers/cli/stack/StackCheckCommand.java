@@ -35,20 +35,9 @@ final class StackCheckCommand implements CliCommand {
   private static final String OFFLINE = "--offline";
 
   @Override
-  public String name() {
-    return "check";
-  }
-
-  @Override
-  public String summary() {
-    return "Validate a compose file";
-  }
-
-  @Override
   public CommandSpec spec() {
     CommandSpec spec =
         HelpPage.of(
-            this,
             "pcctl stack check [FILE|DIRECTORY|STACK|URL|-] [OPTIONS]",
             List.of(
                 "Reports the same errors and warnings as pcctl stack deploy, and changes nothing."

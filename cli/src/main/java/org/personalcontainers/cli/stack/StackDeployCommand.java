@@ -15,20 +15,9 @@ final class StackDeployCommand implements CliCommand {
   static final String NAME = "--name";
 
   @Override
-  public String name() {
-    return "deploy";
-  }
-
-  @Override
-  public String summary() {
-    return "Deploy or update a stack from a compose file";
-  }
-
-  @Override
   public CommandSpec spec() {
     CommandSpec spec =
         StackChangeFlow.helpPage(
-            this,
             "pcctl stack deploy [FILE|DIRECTORY|STACK|URL|-] [OPTIONS]",
             List.of(
                 "Variables are read from .env next to the file, --env-file and --set; later sources"

@@ -16,20 +16,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack diff}. */
 final class StackDiffCommand implements CliCommand {
   @Override
-  public String name() {
-    return "diff";
-  }
-
-  @Override
-  public String summary() {
-    return "Show what deploying a compose file would change";
-  }
-
-  @Override
   public CommandSpec spec() {
     CommandSpec spec =
         HelpPage.of(
-            this,
             "pcctl stack diff [FILE|DIRECTORY|STACK|URL|-] [OPTIONS]",
             List.of(
                 "Compares each service with the running stack, and the file with the last deployed"

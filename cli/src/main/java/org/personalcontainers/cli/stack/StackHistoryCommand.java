@@ -18,25 +18,14 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack history} and {@code pcctl app history}. */
 public record StackHistoryCommand(StackKind kind) implements ApiGetCommand<StackHistory> {
   @Override
-  public String name() {
-    return "history";
-  }
-
-  @Override
-  public String summary() {
-    return "List the revisions of " + kind.withArticle();
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
-            kind.synopsis(this, "[--output FORMAT]"),
+            kind.synopsis("history", "[--output FORMAT]"),
             List.of(
                 "The cluster keeps the last ten revisions, and the last five versions that did not"
                     + " fail. Scaling and restarting do not create a new version.",
                 "To restore a revision, run pcctl " + kind.group() + " rollback with --to."),
-            kind.examples(this, "", "--output json"))
+            kind.examples("history", "", "--output json"))
         .addPositional(kind.argument());
   }
 

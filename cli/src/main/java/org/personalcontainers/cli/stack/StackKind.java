@@ -2,7 +2,6 @@ package org.personalcontainers.cli.stack;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.output.StateLabels;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -31,14 +30,14 @@ public enum StackKind {
   }
 
   /** Returns a line such as "pcctl app stop APP [OPTIONS]". */
-  String synopsis(CliCommand command, String rest) {
-    return "pcctl " + group + " " + command.name() + " " + name() + " " + rest;
+  String synopsis(String command, String rest) {
+    return "pcctl " + group + " " + command + " " + name() + " " + rest;
   }
 
   /** Returns a line such as "pcctl app stop podinfo" for each list of further arguments. */
-  List<String> examples(CliCommand command, String... rests) {
+  List<String> examples(String command, String... rests) {
     return Stream.of(rests)
-        .map(rest -> String.join(" ", "pcctl", group, command.name(), exampleName, rest).strip())
+        .map(rest -> String.join(" ", "pcctl", group, command, exampleName, rest).strip())
         .toList();
   }
 

@@ -13,19 +13,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack ls}. */
 final class StackListCommand implements ApiGetCommand<StackList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List stacks";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl stack ls [--output FORMAT]",
         List.of(),
         List.of("pcctl stack ls", "pcctl stack ls --output json"));

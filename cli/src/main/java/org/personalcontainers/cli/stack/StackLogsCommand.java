@@ -12,20 +12,9 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack logs}. */
 final class StackLogsCommand implements CliCommand {
   @Override
-  public String name() {
-    return "logs";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the logs of a stack from all nodes";
-  }
-
-  @Override
   public CommandSpec spec() {
     CommandSpec spec =
         ApiGetCommand.helpPage(
-                this,
                 "pcctl stack logs STACK [SERVICE] [-f] [OPTIONS]",
                 List.of(
                     "Lines are sorted by time and prefixed with their service and node.",

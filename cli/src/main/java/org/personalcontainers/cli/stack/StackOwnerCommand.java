@@ -28,19 +28,8 @@ final class StackOwnerCommand implements CliCommand {
   private static final String NONE = "--none";
 
   @Override
-  public String name() {
-    return "owner";
-  }
-
-  @Override
-  public String summary() {
-    return "List or change the owners of stacks";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl stack owner [STACK USER | STACK --none] [OPTIONS]",
             List.of(
                 "A deployer owns the stacks that they create, and can use no others. An admin can change the owner. The new owner gets the stack's data, passwords and secrets."),

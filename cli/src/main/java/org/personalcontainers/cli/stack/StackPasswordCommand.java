@@ -16,19 +16,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack password}. */
 final class StackPasswordCommand implements ApiGetCommand<StackPasswordList> {
   @Override
-  public String name() {
-    return "password";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the generated passwords of a stack";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl stack password STACK [--output FORMAT]",
             List.of(
                 "Use it if you lost a password, or if the stack was deployed from cluster.yml. It"

@@ -30,24 +30,13 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack ps} and {@code pcctl app ps}. */
 public record StackPsCommand(StackKind kind) implements CliCommand {
   @Override
-  public String name() {
-    return "ps";
-  }
-
-  @Override
-  public String summary() {
-    return "List the services and tasks of " + kind.withArticle();
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl %s ps [%s] [--all] [--output FORMAT]".formatted(kind.group(), kind.name()),
             List.of(
                 "A task is one container of a service. Failed tasks are listed with their error.",
                 "Without a name, lists only the services of all " + kind.group() + "s."),
-            kind.examples(this, "", "--all", "--output json"))
+            kind.examples("ps", "", "--all", "--output json"))
         .addPositional(kind.argument().toBuilder().arity("0..1").required(false).build())
         .addOption(CliOptions.flag("Also list tasks that were shut down", "-a", "--all"));
   }

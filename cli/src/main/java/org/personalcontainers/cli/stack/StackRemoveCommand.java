@@ -12,19 +12,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack rm}. */
 final class StackRemoveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rm";
-  }
-
-  @Override
-  public String summary() {
-    return "Remove a stack and its stored configuration";
-  }
-
-  @Override
   public CommandSpec spec() {
     return StackChangeFlow.helpPage(
-            this,
             "pcctl stack rm STACK [OPTIONS]",
             List.of("The stack's volumes and its data on the cluster volume are kept."),
             List.of("pcctl stack rm blog", "pcctl stack rm blog --yes"))

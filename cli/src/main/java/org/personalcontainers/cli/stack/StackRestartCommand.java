@@ -16,30 +16,21 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack restart} and {@code pcctl app restart}. */
 public record StackRestartCommand(StackKind kind) implements CliCommand {
   @Override
-  public String name() {
-    return "restart";
-  }
-
-  @Override
-  public String summary() {
-    return "Restart the containers of " + kind.withArticle();
-  }
-
-  @Override
   public CommandSpec spec() {
     String rolling =
         "Replaces the containers of a service one at a time, with the same image and settings.";
     return kind == StackKind.APP
         ? StackChangeFlow.helpPage(
-                this, kind.synopsis(this, "[OPTIONS]"), List.of(rolling), kind.examples(this, ""))
+                kind.synopsis("restart", "[OPTIONS]"),
+                List.of(rolling),
+                kind.examples("restart", ""))
             .addPositional(kind.argument())
         : StackChangeFlow.helpPage(
-                this,
-                kind.synopsis(this, "[SERVICE...] [OPTIONS]"),
+                kind.synopsis("restart", "[SERVICE...] [OPTIONS]"),
                 List.of(
                     rolling,
                     "The service's update_config applies. Jobs run again only if you name them."),
-                kind.examples(this, "", "web worker"))
+                kind.examples("restart", "", "web worker"))
             .addPositional(kind.argument())
             .addPositional(
                 CliOptions.positionals(1, "SERVICE", "Services to restart (default: all)")

@@ -16,25 +16,14 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack rollback} and {@code pcctl app rollback}. */
 public record StackRollbackCommand(StackKind kind) implements CliCommand {
   @Override
-  public String name() {
-    return "rollback";
-  }
-
-  @Override
-  public String summary() {
-    return "Roll back " + kind.withArticle() + " to an earlier revision";
-  }
-
-  @Override
   public CommandSpec spec() {
     return StackChangeFlow.helpPage(
-            this,
-            kind.synopsis(this, "[--to REVISION] [OPTIONS]"),
+            kind.synopsis("rollback", "[--to REVISION] [OPTIONS]"),
             List.of(
                 "Also restores that revision's configs and secrets. Without --to, undoes the last"
                     + " change and skips restarts and revisions that failed.",
                 "To list revisions, run pcctl " + kind.group() + " history."),
-            kind.examples(this, "", "--to 3 --dry-run"))
+            kind.examples("rollback", "", "--to 3 --dry-run"))
         .addPositional(kind.argument())
         .addOption(
             CliOptions.value(

@@ -18,27 +18,16 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack scale} and {@code pcctl app scale}. */
 public record StackScaleCommand(StackKind kind) implements CliCommand {
   @Override
-  public String name() {
-    return "scale";
-  }
-
-  @Override
-  public String summary() {
-    return kind == StackKind.APP
-        ? "Set the number of containers of an app"
-        : "Set the number of replicas of services";
-  }
-
-  @Override
   public CommandSpec spec() {
     boolean isApp = kind == StackKind.APP;
     return StackChangeFlow.helpPage(
-            this,
-            kind.synopsis(this, isApp ? "REPLICAS [OPTIONS]" : "SERVICE=REPLICAS... [OPTIONS]"),
+            kind.synopsis("scale", isApp ? "REPLICAS [OPTIONS]" : "SERVICE=REPLICAS... [OPTIONS]"),
             List.of(
                 "Running containers are not restarted.",
                 "The next pcctl " + kind.group() + " deploy sets the number again."),
-            isApp ? kind.examples(this, "3", "0") : kind.examples(this, "web=3", "web=2 worker=0"))
+            isApp
+                ? kind.examples("scale", "3", "0")
+                : kind.examples("scale", "web=3", "web=2 worker=0"))
         .addPositional(kind.argument())
         .addPositional(
             isApp

@@ -23,25 +23,14 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack show} and {@code pcctl app show}. */
 public record StackShowCommand(StackKind kind) implements ApiGetCommand<StackDetails> {
   @Override
-  public String name() {
-    return "show";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the compose file, settings and URLs of " + kind.withArticle();
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
-            kind.synopsis(this, "[--revision REVISION] [--output FORMAT]"),
+            kind.synopsis("show", "[--revision REVISION] [--output FORMAT]"),
             List.of(
                 "Prints the file as it was deployed. The settings, URLs, notes and later changes precede"
                     + " it as comments, so you can save the output and deploy it.",
                 "Secret values are masked."),
-            kind.examples(this, "", "--revision 3"))
+            kind.examples("show", "", "--revision 3"))
         .addPositional(kind.argument())
         .addOption(
             CliOptions.value(

@@ -11,22 +11,11 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack start} and {@code pcctl app start}. */
 public record StackStartCommand(StackKind kind) implements CliCommand {
   @Override
-  public String name() {
-    return "start";
-  }
-
-  @Override
-  public String summary() {
-    return "Start a stopped " + kind.group();
-  }
-
-  @Override
   public CommandSpec spec() {
     return StackChangeFlow.helpPage(
-            this,
-            kind.synopsis(this, "[OPTIONS]"),
+            kind.synopsis("start", "[OPTIONS]"),
             List.of("Starts the last deployed version. One-time jobs run again."),
-            kind.examples(this, "", "--no-wait"))
+            kind.examples("start", "", "--no-wait"))
         .addPositional(kind.argument());
   }
 

@@ -11,26 +11,15 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack stop} and {@code pcctl app stop}. */
 public record StackStopCommand(StackKind kind) implements CliCommand {
   @Override
-  public String name() {
-    return "stop";
-  }
-
-  @Override
-  public String summary() {
-    return "Stop " + kind.withArticle() + " and keep its configuration";
-  }
-
-  @Override
   public CommandSpec spec() {
     return StackChangeFlow.helpPage(
-            this,
-            kind.synopsis(this, "[OPTIONS]"),
+            kind.synopsis("stop", "[OPTIONS]"),
             List.of(
                 "Its volumes are kept.",
                 "It stays stopped until you run pcctl "
                     + kind.group()
                     + " start or deploy it again."),
-            kind.examples(this, "", "--no-wait"))
+            kind.examples("stop", "", "--no-wait"))
         .addPositional(kind.argument());
   }
 

@@ -11,24 +11,13 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl stack update}. */
 final class StackUpdateCommand implements CliCommand {
   @Override
-  public String name() {
-    return "update";
-  }
-
-  @Override
-  public String summary() {
-    return "Deploy the newest images of a stack";
-  }
-
-  @Override
   public CommandSpec spec() {
     return StackChangeFlow.helpPage(
-            this,
-            StackKind.STACK.synopsis(this, "[OPTIONS]"),
+            StackKind.STACK.synopsis("update", "[OPTIONS]"),
             List.of(
                 "Deploys the newest image that each service's update policy accepts, by default"
                     + " the newest digest of its tag."),
-            StackKind.STACK.examples(this, "", "--dry-run"))
+            StackKind.STACK.examples("update", "", "--dry-run"))
         .addPositional(StackKind.STACK.argument());
   }
 

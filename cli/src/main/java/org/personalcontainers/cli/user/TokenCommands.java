@@ -3,21 +3,15 @@ package org.personalcontainers.cli.user;
 import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.command.Subcommand;
 
 /** The {@code pcctl token} command group. */
 public final class TokenCommands implements CommandGroup {
   @Override
-  public String name() {
-    return "token";
-  }
-
-  @Override
-  public String summary() {
-    return "Manage API tokens";
-  }
-
-  @Override
-  public List<CliCommand> commands() {
-    return List.of(new TokenCreateCommand(), new TokenListCommand(), new TokenRemoveCommand());
+  public List<Subcommand<CliCommand>> commands() {
+    return List.of(
+        new Subcommand<>("create", "Create an API token", new TokenCreateCommand()),
+        new Subcommand<>("ls", "List API tokens", new TokenListCommand()),
+        new Subcommand<>("rm", "Remove an API token", new TokenRemoveCommand()));
   }
 }

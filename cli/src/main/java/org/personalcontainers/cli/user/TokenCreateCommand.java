@@ -34,19 +34,8 @@ final class TokenCreateCommand implements CliCommand {
   private static final String EXPIRES = "--expires";
 
   @Override
-  public String name() {
-    return "create";
-  }
-
-  @Override
-  public String summary() {
-    return "Create an API token";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl token create [OPTIONS]",
             List.of(
                 "The token is shown only once. It never has more rights than its user.",

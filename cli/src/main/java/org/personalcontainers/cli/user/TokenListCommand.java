@@ -18,19 +18,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl token ls}. */
 final class TokenListCommand implements ApiGetCommand<TokenList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List API tokens";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl token ls [--output FORMAT]",
         List.of("Admins see the tokens of all users. Other users see their own."),
         List.of("pcctl token ls"));

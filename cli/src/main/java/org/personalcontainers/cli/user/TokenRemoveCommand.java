@@ -15,19 +15,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl token rm}. */
 final class TokenRemoveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rm";
-  }
-
-  @Override
-  public String summary() {
-    return "Remove an API token";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl token rm ID [OPTIONS]",
             List.of(
                 "Within seconds, all managers reject the token and the tokens that were created"

@@ -59,19 +59,8 @@ public final class UiCommand implements CliCommand {
   public record LoginUrl(String url, Optional<String> fingerprint) {}
 
   @Override
-  public String name() {
-    return "ui";
-  }
-
-  @Override
-  public String summary() {
-    return "Print a one-time login link to the web UI";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl ui [OPTIONS]",
             List.of(
                 "The link can be used once, within 10 minutes, on any manager. Only an admin can create one for another user.",

@@ -17,19 +17,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl user add}. */
 final class UserAddCommand implements CliCommand {
   @Override
-  public String name() {
-    return "add";
-  }
-
-  @Override
-  public String summary() {
-    return "Add a user and print an enrollment code";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl user add NAME --role ROLE [OPTIONS]",
             List.of(
                 "A viewer can read the state of the cluster. A deployer can also manage their own stacks and"

@@ -24,19 +24,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl user enroll}. */
 final class UserEnrollCommand implements CliCommand {
   @Override
-  public String name() {
-    return "enroll";
-  }
-
-  @Override
-  public String summary() {
-    return "Print a new enrollment code for a user";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl user enroll NAME [OPTIONS]",
             List.of(
                 "Use it to set up another device or to renew a certificate. The code can be used"

@@ -15,19 +15,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl user ls}. */
 final class UserListCommand implements ApiGetCommand<UserList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List users";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl user ls [--output FORMAT]",
         List.of("Root and the pcctl group on a manager node are admins and are not listed."),
         List.of("pcctl user ls", "pcctl user ls --output json"));

@@ -26,19 +26,8 @@ final class UserPasswdCommand implements CliCommand {
   private static final String STDIN = "--password-stdin";
 
   @Override
-  public String name() {
-    return "passwd";
-  }
-
-  @Override
-  public String summary() {
-    return "Set the password of a user";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl user passwd [NAME] [OPTIONS]",
             List.of(
                 "A password is needed only to log in to the web UI or the API without a link, certificate or token. It"

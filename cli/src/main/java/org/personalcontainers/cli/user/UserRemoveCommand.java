@@ -15,19 +15,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl user rm}. */
 final class UserRemoveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rm";
-  }
-
-  @Override
-  public String summary() {
-    return "Remove a user";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl user rm NAME [OPTIONS]",
             List.of(
                 "Within seconds, all managers reject the user's certificates, tokens and password."

@@ -21,19 +21,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl user update}. */
 final class UserUpdateCommand implements CliCommand {
   @Override
-  public String name() {
-    return "update";
-  }
-
-  @Override
-  public String summary() {
-    return "Change the role of a user";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl user update NAME --role ROLE [OPTIONS]",
             List.of("The new role applies immediately, and also limits the user's tokens."),
             List.of("pcctl user update anna --role deployer"))

@@ -4,30 +4,30 @@ import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CommandGroup;
+import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.core.spec.VolumeName;
 import picocli.CommandLine.ParseResult;
 
 /** The {@code pcctl volume} command group. */
 public final class VolumeCommands implements CommandGroup {
   @Override
-  public String name() {
-    return "volume";
-  }
-
-  @Override
-  public String summary() {
-    return "Manage volumes";
-  }
-
-  @Override
-  public List<CliCommand> commands() {
+  public List<Subcommand<CliCommand>> commands() {
     return List.of(
-        new VolumeListCommand(),
-        new VolumeStatusCommand(),
-        new VolumeHealCommand(),
-        new VolumeResolveCommand(),
-        new VolumeReplicateCommand(),
-        new VolumeRemoveCommand());
+        new Subcommand<>("ls", "List shared and named volumes", new VolumeListCommand()),
+        new Subcommand<>(
+            "status",
+            "Show the health, capacity and bricks (data copies) of volumes",
+            new VolumeStatusCommand()),
+        new Subcommand<>(
+            "heal", "Update the outdated copies of a volume's files", new VolumeHealCommand()),
+        new Subcommand<>(
+            "resolve", "List and resolve files in split-brain", new VolumeResolveCommand()),
+        new Subcommand<>(
+            "replicate", "Turn a local volume into a replicated one", new VolumeReplicateCommand()),
+        new Subcommand<>(
+            "rm",
+            "Permanently delete a volume that was removed from cluster.yml",
+            new VolumeRemoveCommand()));
   }
 
   static VolumeName volumeName(ParseResult args) {

@@ -26,19 +26,8 @@ final class VolumeHealCommand implements CliCommand {
   private static final String FULL = "--full";
 
   @Override
-  public String name() {
-    return "heal";
-  }
-
-  @Override
-  public String summary() {
-    return "Update the outdated copies of a volume's files";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl volume heal NAME [--full] [OPTIONS]",
             List.of(
                 "The cluster heals files automatically. This command starts a heal now and waits",

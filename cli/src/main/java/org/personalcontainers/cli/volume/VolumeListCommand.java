@@ -19,19 +19,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl volume ls}. */
 final class VolumeListCommand implements ApiGetCommand<VolumeList> {
   @Override
-  public String name() {
-    return "ls";
-  }
-
-  @Override
-  public String summary() {
-    return "List shared and named volumes";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-        this,
         "pcctl volume ls [--output FORMAT]",
         List.of(
             "Lists the volumes from cluster.yml, which every node mounts, and then the named",

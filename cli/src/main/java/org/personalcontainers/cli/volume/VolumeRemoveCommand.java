@@ -26,19 +26,8 @@ import picocli.CommandLine.ParseResult;
 /** {@code pcctl volume rm}. */
 final class VolumeRemoveCommand implements CliCommand {
   @Override
-  public String name() {
-    return "rm";
-  }
-
-  @Override
-  public String summary() {
-    return "Permanently delete a volume that was removed from cluster.yml";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl volume rm NAME [--yes] [--dry-run] [--output FORMAT]",
             List.of(
                 "Unmounts the volume on all nodes and deletes all its files. This cannot be undone.",

@@ -38,19 +38,8 @@ final class VolumeReplicateCommand implements CliCommand {
   private static final String FROM = "--from";
 
   @Override
-  public String name() {
-    return "replicate";
-  }
-
-  @Override
-  public String summary() {
-    return "Turn a local volume into a replicated one";
-  }
-
-  @Override
   public CommandSpec spec() {
     return SpecChangeFlow.helpPage(
-            this,
             "pcctl volume replicate VOLUME [--from NODE] [OPTIONS]",
             List.of(
                 "Copies one node's files to two other nodes, and compares their checksums. The",

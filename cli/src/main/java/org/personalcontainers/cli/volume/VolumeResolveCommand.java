@@ -32,19 +32,8 @@ final class VolumeResolveCommand implements CliCommand {
   private static final String KEEP = "--keep";
 
   @Override
-  public String name() {
-    return "resolve";
-  }
-
-  @Override
-  public String summary() {
-    return "List and resolve files in split-brain";
-  }
-
-  @Override
   public CommandSpec spec() {
     return HelpPage.of(
-            this,
             "pcctl volume resolve NAME [PATH | --all] [--keep VERSION] [OPTIONS]",
             List.of(
                 "A file is in split-brain if the bricks have conflicting versions of it. Without",

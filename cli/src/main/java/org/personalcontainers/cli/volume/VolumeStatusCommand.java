@@ -27,19 +27,8 @@ final class VolumeStatusCommand implements ApiGetCommand<VolumeStatusList> {
   private static final String WATCH = "--watch";
 
   @Override
-  public String name() {
-    return "status";
-  }
-
-  @Override
-  public String summary() {
-    return "Show the health, capacity and bricks (data copies) of volumes";
-  }
-
-  @Override
   public CommandSpec spec() {
     return ApiGetCommand.helpPage(
-            this,
             "pcctl volume status [NAME] [--watch] [--output FORMAT]",
             List.of(
                 "The health is HEALTHY, DEGRADED (a copy is offline or outdated), READ-ONLY,",
