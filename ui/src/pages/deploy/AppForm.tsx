@@ -68,7 +68,7 @@ export function AppForm() {
         params: { path: { stack }, query },
         body: {
           image: image.trim(),
-          domains: { add: lines(domain), remove: [] },
+          domains: { add: lines(domain?.trim()), remove: [] },
           internal: internal || undefined,
           port: port ? Number(port) : undefined,
           replicas: replicas ? Number(replicas) : undefined,
