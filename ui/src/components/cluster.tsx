@@ -18,8 +18,11 @@ export const usageOf = (node: string) => status.value!.usage.find(({ name }) => 
 export const sortedNodes = () =>
   status.value!.nodes.toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
 
+/** Returns the findings that have the object as their subject, or affect it. */
 export const findingsAbout = (kind: string, name: string) =>
-  status.value!.health.findings.filter(({ subject }) => subject.kind === kind && subject.name === name);
+  status.value!.health.findings.filter(({ subject, affected }) =>
+    [subject, ...affected].some((each) => each.kind === kind && each.name === name),
+  );
 
 const PAGES: Record<string, (name: string) => string> = {
   node: (name) => `/nodes/${name}`,
@@ -254,7 +257,8 @@ export const imageUpdatesOf = (stack: string) =>
 
 export const isApp = (stack: Stack) => !!stack.source?.file.startsWith("app ");
 
-export const StackTable = ({ rows }: { rows: Stack[] }) => (
+/** Shows the first finding of each stack, unless the page lists the findings. */
+export const StackTable = ({ rows, findingsShown }: { rows: Stack[]; findingsShown?: boolean }) => (
   <Table
     rows={rows}
     columns={{
@@ -267,12 +271,16 @@ export const StackTable = ({ rows }: { rows: Stack[] }) => (
           {imageUpdatesOf(stack.name).some(({ available }) => available) && <Tag>update available</Tag>}
         </span>
       ),
-      Status: ({ state, note }) => (
-        <>
-          <State value={state} />
-          {note && <small>{printable(note)}</small>}
-        </>
-      ),
+      Status: ({ name, state, note }) => {
+        const finding = findingsAbout("stack", name)[0];
+        const message = finding ? !findingsShown && finding.message : note;
+        return (
+          <>
+            <State value={state} />
+            {message && <small>{printable(message)}</small>}
+          </>
+        );
+      },
       Tasks: ({ services }) =>
         `${sum(services.map((s) => s.running))}/${sum(services.map((s) => s.desired))}`,
       Links: ({ urls }) => (urls.length ? <AppLinks urls={urls} /> : "–"),

@@ -85,7 +85,7 @@ export const Passwords = ({ passwords }: { passwords: Record<string, string> }) 
   </>
 );
 
-export const HealthProblems = ({ problems }: { problems: Schemas["HealthGate.Problem"][] }) => (
+const HealthProblems = ({ problems }: { problems: Schemas["HealthGate.Problem"][] }) => (
   <>
     {problems.map(({ service, message }) => (
       <p class="prose">{printable(service ? `${service}: ${message}` : message)}</p>

@@ -75,7 +75,8 @@ function Health() {
           />
         </div>
       </div>
-      <Findings findings={health.findings} />
+      {/* PendingDecisions shows the approvals. */}
+      <Findings findings={health.findings.filter(({ code }) => code !== "approval-required")} />
     </section>
   );
 }
@@ -118,7 +119,7 @@ export function OverviewPage() {
         title="Stacks and apps"
         actions={all.length > MAX_STACKS && <a href="/stacks">Show all {all.length}</a>}
       >
-        <StackTable rows={all.slice(0, MAX_STACKS)} />
+        <StackTable rows={all.slice(0, MAX_STACKS)} findingsShown />
       </Card>
     </Page>
   );

@@ -5,7 +5,7 @@ import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, type Action } from "../../components/actions";
 import { Card, Empty, Loaded, NodeLink, Notice, State, Table, Time } from "../../components/basics";
 import { Findings, findingsAbout, imageUpdatesOf } from "../../components/cluster";
-import { HealthProblems, stackChange } from "../../components/plans";
+import { stackChange } from "../../components/plans";
 import { serviceMetrics, UsageCharts } from "../../components/usage";
 import { pcctl, printable, sentence, withoutDigest } from "../../format";
 import type { StackProps } from "./StackPage";
@@ -45,27 +45,17 @@ const updateImages = (stack: string): Action => ({
 
 function Problems({ stack }: StackProps) {
   const findings = findingsAbout("stack", stack.name);
-  const rollback = stack.health?.rollback;
+
   return (
     <>
-      {findings.length > 0 && (
+      {findings.length > 0 ? (
         <Card>
           <Findings findings={findings} />
         </Card>
-      )}
-      {stack.note && <Notice tone="info" title={sentence(printable(stack.note))} />}
-      {rollback && (
-        <Notice
-          tone="warning"
-          title={`Revision ${rollback.from} failed and was rolled back to revision ${rollback.to}.`}
-        >
-          <HealthProblems problems={rollback.problems} />
-        </Notice>
-      )}
-      {stack.health?.status === "failed" && (
-        <Notice tone="bad" title="The deployment failed its health check.">
-          <HealthProblems problems={stack.health.problems} />
-        </Notice>
+      ) : (
+        stack.note && (
+          <Notice tone={stack.state === "failed" ? "bad" : "info"} title={sentence(printable(stack.note))} />
+        )
       )}
       {imageUpdatesOf(stack.name).map(({ service, available, rolledBack, error }) => (
         <Notice
@@ -81,7 +71,10 @@ function Problems({ stack }: StackProps) {
   );
 }
 
-function TasksByNode({ tasks }: { tasks: Task[] }) {
+const isExplained = (stack: string, service: string) =>
+  findingsAbout("service", `${stack}_${service}`).length > 0;
+
+function TasksByNode({ stack, tasks }: { stack: string; tasks: Task[] }) {
   const current = tasks.filter(({ desiredState }) => desiredState === "running" || desiredState === "ready");
   const failed = tasks.filter((task) => task.error && !current.includes(task)).slice(0, 5);
   const nodes = [...new Set(current.map(({ node }) => node))].sort();
@@ -98,7 +91,7 @@ function TasksByNode({ tasks }: { tasks: Task[] }) {
                 <div class="row spread">
                   <span>{taskName(task)}</span>
                   <State value={task.state} />
-                  {task.error && <small>{printable(task.error)}</small>}
+                  {task.error && !isExplained(stack, task.service) && <small>{printable(task.error)}</small>}
                 </div>
               ))}
           </div>
@@ -110,7 +103,8 @@ function TasksByNode({ tasks }: { tasks: Task[] }) {
           "Failed task": taskName,
           Node: ({ node }) => <NodeLink name={node} />,
           Error: ({ error }) => printable(error!),
-          Time: ({ updatedAt }) => <Time value={updatedAt} />,
+          // Swarm does not record when it lost the node of a task.
+          Time: ({ state, updatedAt }) => (state === "unknown" ? "–" : <Time value={updatedAt} />),
         }}
       />
     </>
@@ -184,10 +178,10 @@ export function ServicesTab({ stack }: StackProps) {
           rows={stack.services}
           columns={{
             Name: ({ name }) => <span class="name">{printable(name)}</span>,
-            Status: ({ state, note }) => (
+            Status: ({ name, state, note }) => (
               <>
                 <State value={state} />
-                {note && <small>{printable(note)}</small>}
+                {note && !isExplained(stack.name, name) && <small>{printable(note)}</small>}
               </>
             ),
             Replicas: ({ running, desired }) => `${running}/${desired}`,
@@ -206,7 +200,7 @@ export function ServicesTab({ stack }: StackProps) {
         />
       </Card>
       <Card title="Tasks by node">
-        <Loaded query={tasks}>{(value) => <TasksByNode tasks={value.tasks} />}</Loaded>
+        <Loaded query={tasks}>{(value) => <TasksByNode stack={stack.name} tasks={value.tasks} />}</Loaded>
       </Card>
       {stack.services.length > 0 && <Usage stack={stack} />}
       {hasRole("deployer") && stack.source && <Notes stack={stack} />}

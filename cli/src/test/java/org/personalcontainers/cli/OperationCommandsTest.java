@@ -3,6 +3,7 @@ package org.personalcontainers.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -172,7 +173,7 @@ final class OperationCommandsTest {
   @Test
   void showsWaitingOperationUntilItIsCanceled() {
     startDeletion("alice");
-    expect("operation show 1 --watch", ExitCode.APPROVAL_REQUIRED, "permanently delete volume");
+    expect("operation show 1 --watch", ExitCode.APPROVAL_REQUIRED, "pi1:/gluster/volumes/docker");
     expect("cluster status", ExitCode.FAILURE, "delete volume docker  waiting for an approval");
     expect("operation cancel 1 --dry-run", ExitCode.SUCCESS, "Would cancel");
     expect("operation show 1", ExitCode.SUCCESS, "Running");
@@ -263,11 +264,11 @@ final class OperationCommandsTest {
   void warnsAboutPartlyDeletedFilesOnlyAfterApprovedDeletion() {
     removeVolumeFromSpec();
     finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, false);
-    expect("cluster plan", ExitCode.SUCCESS, "its files are kept");
+    assertWording("kept: " + fixture.run("cluster", "plan").out());
     finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, true);
-    expect("cluster plan", ExitCode.SUCCESS, "may be partly deleted");
+    assertWording("partly deleted: " + fixture.run("cluster", "plan").out());
     finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, false);
-    expect("cluster plan", ExitCode.SUCCESS, "may be partly deleted");
+    assertWording("partly deleted: " + fixture.run("cluster", "plan").out());
   }
 
   private void finishOperation(OperationTask task, Operation.State result, boolean approved) {

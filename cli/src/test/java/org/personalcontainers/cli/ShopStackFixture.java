@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 
 /** A cluster for deploying a stack named shop. Planned steps take effect while a command waits. */
@@ -71,7 +72,7 @@ abstract class ShopStackFixture {
             .content(content)
             .running(running)
             .rollout(rollout)
-            .error(Optional.of(error).filter(text -> !text.isEmpty()))
+            .error(Optional.of(error).filter(text -> !text.isEmpty()).map(TaskError::of))
             .version(version)
             .build();
     reportStack(WEB, web);

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.image.RegistryResponse;
-import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.TaskError;
 
 /**
  * Explains task errors that the image causes. Before Docker 29.7, swarm reports most failed pulls
@@ -49,19 +49,26 @@ record ImageErrors(JsonNode nodes, Function<String, Optional<RegistryResponse>> 
    *
    * @param location names the task's node
    */
-  String explain(JsonNode task, String location, String error) {
+  TaskError explain(JsonNode task, String location, TaskError error) {
     Optional<ImageReference> image =
         ImageReference.parse(task.at("/Spec/ContainerSpec/Image").asText());
     Optional<RegistryResponse> result = image.flatMap(this::lastResult);
     Optional<String> mismatch = result.flatMap(response -> platformMismatch(task, response));
     if (image.isEmpty() || !PULL_FAILED.matcher(task.at("/Status/Err").asText()).find()) {
-      return mismatch.map(text -> error + ": " + text).orElse(error);
+      return mismatch
+          .map(text -> new TaskError(error.cause(), error.message() + ": " + text, error.node()))
+          .orElse(error);
     }
-    return ServiceStatus.PULL_ERROR
-        + image.get().withoutDigest()
-        + location
-        + ": "
-        + mismatch.orElseGet(() -> cause(image.get(), result));
+    ImageReference name = image.get().withoutDigest();
+    return new TaskError(
+        result.isEmpty() ? TaskError.Cause.PULL_FAILED_UNEXPLAINED : TaskError.Cause.PULL_FAILED,
+        "cannot pull image "
+            + name
+            + location
+            + ": "
+            + mismatch.orElseGet(() -> cause(image.get(), result)),
+        error.node(),
+        Optional.of(name));
   }
 
   private Optional<RegistryResponse> lastResult(ImageReference image) {
@@ -73,7 +80,7 @@ record ImageErrors(JsonNode nodes, Function<String, Optional<RegistryResponse>> 
   private static String cause(ImageReference image, Optional<RegistryResponse> result) {
     RegistryHost registry = image.registry();
     if (result.isEmpty()) {
-      return ServiceStatus.UNKNOWN_PULL_CAUSE;
+      return "check the image name, the registry login and the node's network";
     }
     return result.get() instanceof RegistryResponse.Failed failed
         ? failed.problem(registry) + "; " + failed.remedy(registry)

@@ -18,7 +18,6 @@ import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.api.StackTasks.Task;
 import org.personalcontainers.core.api.StackTasks.TaskState;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 
@@ -105,12 +104,7 @@ public record StackTaskReader(DockerApiClient api) {
 
   private static Host host(JsonNode node) {
     boolean isDown = node.path("Status").path("State").asText().equals("down");
-    String hostname = node.path("Description").path("Hostname").asText();
-    try {
-      return new Host(Optional.of(new NodeName(NodeName.withoutDomain(hostname))), isDown);
-    } catch (InvalidValueException e) {
-      return new Host(Optional.empty(), isDown);
-    }
+    return new Host(TaskErrors.nodeName(node.at("/Description/Hostname").asText()), isDown);
   }
 
   /** Swarm reports the tasks of a dead node as running for a day. */

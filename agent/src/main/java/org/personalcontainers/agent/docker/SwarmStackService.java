@@ -22,6 +22,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
+import org.personalcontainers.core.status.TaskError;
 
 /** An entry of {@code GET /services} that belongs to a stack. */
 record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status, JsonNode json) {
@@ -241,7 +242,7 @@ record SwarmStackService(StackName stack, ServiceName name, ServiceStatus status
     return time(json.at("/UpdateStatus/CompletedAt"));
   }
 
-  SwarmStackService with(Optional<String> error, Optional<ServiceStatus.Exit> lastExit) {
+  SwarmStackService with(Optional<TaskError> error, Optional<ServiceStatus.Exit> lastExit) {
     return with(status.toBuilder().error(error).lastExit(lastExit).build());
   }
 

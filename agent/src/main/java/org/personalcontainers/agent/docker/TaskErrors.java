@@ -13,14 +13,18 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.image.RegistryResponse;
-import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
+import org.personalcontainers.core.status.TaskError;
 
 /** Extracts from {@code GET /tasks} why the tasks of a service exited or could not start. */
 final class TaskErrors {
   private static final int MAX_LENGTH = 200;
   private static final Pattern EXIT = Pattern.compile("^task: non-zero exit \\((\\d+)\\)");
   private static final String UNMET_CONSTRAINTS = "scheduling constraints not satisfied";
+  private static final String NODE_UNAVAILABLE = "not available for new tasks";
+  private static final Pattern HOST_CONSTRAINT = Pattern.compile("node\\.hostname\\s*==\\s*(\\S+)");
   private static final String UNHEALTHY = "dockerexec: unhealthy container";
 
   /** Failures that are more than this much older than the newest task are ignored. */
@@ -44,8 +48,10 @@ final class TaskErrors {
   }
 
   /** Returns the most relevant error as one line. */
-  Optional<String> latestError(SwarmStackService service) {
-    return latestFailure(service).map(this::describe).or(() -> updateMessage(service));
+  Optional<TaskError> latestError(SwarmStackService service) {
+    return latestFailure(service)
+        .map(this::describe)
+        .or(() -> updateMessage(service).map(TaskError::of));
   }
 
   /** Returns the ID of the container that {@link #latestError} is about. */
@@ -132,11 +138,43 @@ final class TaskErrors {
     };
   }
 
-  private String describe(JsonNode task) {
+  private TaskError describe(JsonNode task) {
     String host = hostnames.getOrDefault(task.path("NodeID").asText(), "");
     String location = host.isEmpty() ? "" : " (on " + host + ")";
     String error = truncate(errorText(task.path("Status")) + unmetConstraints(task), location);
-    return imageErrors.explain(task, location, error);
+    return imageErrors.explain(
+        task,
+        location,
+        new TaskError(cause(task), error, nodeName(host.isEmpty() ? pinnedHost(task) : host)));
+  }
+
+  private static TaskError.Cause cause(JsonNode task) {
+    String error = task.at("/Status/Err").asText();
+    if (error.contains(UNHEALTHY)) {
+      return TaskError.Cause.UNHEALTHY;
+    }
+    if (error.contains(NODE_UNAVAILABLE)) {
+      return TaskError.Cause.NODE_UNAVAILABLE;
+    }
+    return error.contains("mount") ? TaskError.Cause.MOUNT_FAILED : TaskError.Cause.OTHER;
+  }
+
+  private static String pinnedHost(JsonNode task) {
+    return task.at("/Spec/Placement/Constraints")
+        .valueStream()
+        .flatMap(constraint -> HOST_CONSTRAINT.matcher(constraint.asText()).results())
+        .map(match -> match.group(1))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Returns empty for a host name that is not a valid node name. */
+  static Optional<NodeName> nodeName(String hostname) {
+    try {
+      return Optional.of(new NodeName(NodeName.withoutDomain(hostname)));
+    } catch (InvalidValueException e) {
+      return Optional.empty();
+    }
   }
 
   /** Lists the constraints, because swarm's error does not name them. */
@@ -161,7 +199,7 @@ final class TaskErrors {
     }
     Matcher matcher = EXIT.matcher(error);
     String simplified = matcher.find() ? matcher.replaceFirst("exited with code $1") : error;
-    return simplified.replace(UNHEALTHY, ServiceStatus.HEALTH_CHECK_ERROR);
+    return simplified.replace(UNHEALTHY, "health check failed");
   }
 
   private static String truncate(String text, String suffix) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.TaskError;
 
 /** Tests the detection of crash loops in the task history of a service with one replica. */
 class CrashLoopTest extends StackDaemonFixture {
@@ -49,7 +50,8 @@ class CrashLoopTest extends StackDaemonFixture {
     observe(1, 6, 1, false);
     ServiceStatus running = observe(3, 6, 5, true);
     assertTrue(running.isCrashLooping());
-    assertEquals(Optional.of("exited with code 3 (on pi2)"), running.error());
+    assertEquals(
+        Optional.of("exited with code 3 (on pi2)"), running.error().map(TaskError::message));
     assertEquals(Optional.of("c0"), running.lastExit().flatMap(ServiceStatus.Exit::container));
     assertFalse(observe(3, 6, 60, true).lastExit().isPresent());
   }

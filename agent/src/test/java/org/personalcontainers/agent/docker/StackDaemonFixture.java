@@ -17,6 +17,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.status.TaskError;
 
 /** A fixture with a fake daemon that reports one stack in the format of a real daemon. */
 abstract class StackDaemonFixture {
@@ -129,6 +130,6 @@ abstract class StackDaemonFixture {
 
   Optional<String> taskError(String update, String... tasks) {
     stubTasks(tasks);
-    return web(service(1, update)).error();
+    return web(service(1, update)).error().map(TaskError::message);
   }
 }

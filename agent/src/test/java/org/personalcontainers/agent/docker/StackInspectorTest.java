@@ -23,12 +23,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.status.TaskError;
 
 /** Tests reading the status of stacks. */
 class StackInspectorTest extends StackDaemonFixture {
@@ -63,7 +65,21 @@ class StackInspectorTest extends StackDaemonFixture {
     ServiceStatus web = web(service(2, NO_UPDATE));
     assertEquals(2, web.desired());
     assertEquals(1, web.running());
-    assertEquals(Optional.of("no suitable node"), web.error());
+    assertEquals(Optional.of("no suitable node"), web.error().map(TaskError::message));
+  }
+
+  @Test
+  void reportsNodeToWhichUnscheduledTaskIsPinned() {
+    stubNode("down");
+    stubTasks(
+        activeTask(
+                1,
+                "\"State\":\"pending\",\"Err\":\"no suitable node (1 node not available for new tasks)\"")
+            .replace(
+                "\"Placement\":{}", "\"Placement\":{\"Constraints\":[\"node.hostname == pi3\"]}"));
+    TaskError error = web(service(1, NO_UPDATE)).error().orElseThrow();
+    assertEquals(TaskError.Cause.NODE_UNAVAILABLE, error.cause());
+    assertEquals(Optional.of(new NodeName("pi3")), error.node());
   }
 
   /** Any of the services may have had a task on that node. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
+import org.personalcontainers.core.status.TaskError;
 
 /** Tests counting by slot, where swarm counts tasks. */
 class TaskSlotsTest extends StackDaemonFixture {
@@ -90,7 +91,7 @@ class TaskSlotsTest extends StackDaemonFixture {
             taskOn("node2", "blog:1", "ready", "\"State\":\"ready\""));
     assertEquals(2, status.desired());
     assertEquals(1, status.running());
-    assertEquals(Optional.of("task error (on pi2)"), status.error());
+    assertEquals(Optional.of("task error (on pi2)"), status.error().map(TaskError::message));
   }
 
   @Test
@@ -103,7 +104,7 @@ class TaskSlotsTest extends StackDaemonFixture {
     ServiceStatus status = web(service(1, NO_UPDATE));
     assertEquals(2, status.desired());
     assertEquals(1, status.running());
-    assertEquals(Optional.of("task error"), status.error());
+    assertEquals(Optional.of("task error"), status.error().map(TaskError::message));
   }
 
   @Test

@@ -53,7 +53,7 @@ final class AppListCommand implements CliCommand {
               service.map(found -> found.running() + "/" + found.desired()).orElse(""),
               service.map(found -> StackTables.shortImage(found.image())).orElse(""),
               String.join(", ", app.urls()),
-              StackTables.withUpdates(note(app), apps, app.name())));
+              StackTables.message(note(app), apps, app)));
     }
     return new TextTable(rows);
   }

@@ -190,8 +190,7 @@ public final class StatusTables {
         .filter(finding -> finding.subject().kind() == EventSubject.Kind.VOLUME)
         .anyMatch(
             finding ->
-                finding.severity() != Severity.INFO
-                    || finding.code() == FindingCode.HEALTH_UNKNOWN);
+                finding.severity() != Severity.INFO || finding.code() == FindingCode.HEAL_PENDING);
   }
 
   /** Returns true if no step is running or due, so all remaining work consists of retries. */

@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliMessageFormatter;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -295,8 +294,7 @@ public final class ApiClient implements AutoCloseable {
     if (!error.remedy().isEmpty()) {
       lines.add(error.remedy());
     }
-    return exceptionFor(error.code(), lines.toString())
-        .withProblems(error.problems().stream().map(CliMessageFormatter::splitRemedy).toList());
+    return exceptionFor(error.code(), lines.toString()).withProblems(error.problems());
   }
 
   private static CliException exceptionFor(ErrorCode code, String message) {

@@ -27,7 +27,7 @@ public final class CliException extends RuntimeException {
   public static CliException invalidFile(String file, List<FileProblem> problems) {
     String count = problems.size() == 1 ? "1 error" : problems.size() + " errors";
     return invalidInput(count + " in " + file + "; nothing was changed")
-        .withProblems(problems.stream().map(CliMessageFormatter::describe).toList());
+        .withProblems(problems.stream().map(FileProblem::withRemedyLine).toList());
   }
 
   public static CliException invalidInput(String message) {

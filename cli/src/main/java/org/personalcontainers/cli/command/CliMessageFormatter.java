@@ -1,9 +1,6 @@
 package org.personalcontainers.cli.command;
 
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.tree.FileProblem;
 
 /**
  * Adds the {@code error:}, {@code warning:} and {@code hint:} prefixes to messages.
@@ -25,22 +22,6 @@ public final class CliMessageFormatter {
   /** Like an error, a hint starts in lower case and has no final period. */
   static String hint(String text) {
     return "  hint: " + uncapitalize(text).replaceFirst("(?<=\\w)\\.$", "") + "\n";
-  }
-
-  /** Returns the message for a problem in a file, with the remedy as a hint. */
-  public static String describe(FileProblem problem) {
-    String location = problem.file() + ":" + problem.line() + ":" + problem.column();
-    String keys = problem.path().isRoot() ? "" : problem.path() + ": ";
-    return location + ": " + keys + problem.message() + "\n" + problem.remedy();
-  }
-
-  /**
-   * Turns the remedy of a file problem into a hint. The API reports such a problem on one line, as
-   * {@code file:line:column: message; remedy}. Any other text is returned unchanged.
-   */
-  public static String splitRemedy(String text) {
-    Matcher problem = Pattern.compile("(.*?:\\d+:\\d+: .*?); (.*)").matcher(text);
-    return problem.matches() ? problem.group(1) + "\n" + problem.group(2) : text;
   }
 
   private static String format(String prefix, String message) {

@@ -51,11 +51,8 @@ final class InstallHost implements AutoCloseable {
       List<String> changes,
       boolean needsReboot,
       boolean hasUfw,
-      List<String> warnings) {
-    boolean hasPackages() {
-      return !changes.contains("install the packages");
-    }
-  }
+      List<String> warnings,
+      boolean hasPackages) {}
 
   /** The cluster that has admitted a machine. */
   record Membership(ClusterName cluster, String id) {}
@@ -113,7 +110,8 @@ final class InstallHost implements AutoCloseable {
           output.values("change"),
           !output.values("reboot").isEmpty(),
           !output.values("ufw").isEmpty(),
-          output.values("warning"));
+          output.values("warning"),
+          output.values("missing").isEmpty());
     } catch (InvalidValueException e) {
       throw CliException.failed(
           e.problem() + "\nTo change the host name, run: sudo hostnamectl set-hostname NAME");

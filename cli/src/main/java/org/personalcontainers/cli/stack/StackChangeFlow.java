@@ -11,7 +11,6 @@ import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliMessageFormatter;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
@@ -114,7 +113,7 @@ public record StackChangeFlow(
   }
 
   private void printNotices(DeployStackResult preview) {
-    preview.notices().stream().map(CliMessageFormatter::splitRemedy).forEach(console::warn);
+    preview.notices().forEach(console::warn);
   }
 
   private ExitCode reportUnchanged(DeployStackResult preview) {

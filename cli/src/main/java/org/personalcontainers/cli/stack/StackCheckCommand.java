@@ -10,7 +10,6 @@ import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliMessageFormatter;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
@@ -27,6 +26,7 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.FileProblem;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -102,7 +102,7 @@ final class StackCheckCommand implements CliCommand {
       client
           .send(ApiEndpoints.DEPLOY_STACK.call(request).with(ApiParameters.STACK, name).dryRun())
           .notices()
-          .forEach(notice -> console.warn(CliMessageFormatter.splitRemedy(notice)));
+          .forEach(console::warn);
       return Optional.of(describe(stack));
     } catch (CliException e) {
       if (connected || e.code() == ExitCode.INVALID_INPUT) {
@@ -128,7 +128,7 @@ final class StackCheckCommand implements CliCommand {
         instanceof RenderResult.Invalid(var problems)) {
       throw CliException.invalidFile(problems.getFirst().file(), problems);
     }
-    stack.notices().stream().map(CliMessageFormatter::describe).forEach(console::warn);
+    stack.notices().stream().map(FileProblem::withRemedyLine).forEach(console::warn);
     String externals =
         ExternalReferences.of(stack.file()).stream()
             .map(reference -> reference.resource().toString())

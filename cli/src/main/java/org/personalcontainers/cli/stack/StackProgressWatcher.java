@@ -316,7 +316,6 @@ public final class StackProgressWatcher {
   }
 
   private ExitCode reportProblems(String heading, List<Problem> problems) {
-    console.error(heading);
     boolean hasFailedTasks =
         problems.stream()
             .anyMatch(
@@ -325,10 +324,13 @@ public final class StackProgressWatcher {
                         || problem.cause() == Cause.UPDATE_FAILED);
     FailedTaskLogs logs =
         hasFailedTasks ? FailedTaskLogs.of(client, name) : new FailedTaskLogs(List.of());
+    console.error(heading);
     for (Problem problem : problems) {
       console.err().println("  " + TerminalSanitizer.sanitize(problem.describe()));
       problem.service().ifPresent(service -> logs.print(service, console));
     }
+    // Progress lines can follow on standard output.
+    console.err().flush();
     if (problems.stream().anyMatch(problem -> problem.cause() == Cause.REQUEST_FAILED)) {
       console.hint("To see the logs, run: pcctl stack logs " + name);
     }

@@ -12,6 +12,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.output.FindingLines;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
@@ -21,6 +22,7 @@ import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
@@ -49,13 +51,16 @@ public record StackPsCommand(StackKind kind) implements CliCommand {
       StackList selected = select(client.send(ApiEndpoints.LIST_STACKS), name);
       if (name.isEmpty() || format == OutputFormat.TABLE) {
         new ResponseOutput<>(
-                JsonCodec.of(StackList.class),
-                selected,
-                List.of(StackTables.services(selected.stacks())))
+                JsonCodec.of(StackList.class), selected, List.of(StackTables.services(selected)))
             .print(console.out(), format);
       }
       if (!name.isEmpty()) {
-        printTasks(client, selected.stacks().getFirst(), args, console);
+        printTasks(client, selected, args, console);
+      }
+      if (format == OutputFormat.TABLE && !selected.findings().isEmpty()) {
+        console.out().print("\n");
+        FindingLines.table(HealthReport.of(Instant.now(), selected.findings()))
+            .print(console.out());
       }
       return ExitCode.SUCCESS;
     }
@@ -84,7 +89,8 @@ public record StackPsCommand(StackKind kind) implements CliCommand {
   }
 
   private static void printTasks(
-      ApiClient client, StackList.Stack stack, ParseResult args, CliConsole console) {
+      ApiClient client, StackList selected, ParseResult args, CliConsole console) {
+    StackList.Stack stack = selected.stacks().getFirst();
     boolean all = CliOptions.isSet(args, "--all");
     StackTasks tasks =
         new StackTasks(
@@ -99,11 +105,11 @@ public record StackPsCommand(StackKind kind) implements CliCommand {
       console.out().print("\n");
     }
     new ResponseOutput<>(
-            JsonCodec.large(StackTasks.class), tasks, List.of(table(stack.name(), tasks)))
+            JsonCodec.large(StackTasks.class), tasks, List.of(table(selected, stack.name(), tasks)))
         .print(console.out(), format);
   }
 
-  private static TextTable table(StackName stack, StackTasks tasks) {
+  private static TextTable table(StackList stacks, StackName stack, StackTasks tasks) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("TASK", "ID", "NODE", "STATE", "AGE", "IMAGE", "ERROR"));
     Instant now = Instant.now();
@@ -120,7 +126,9 @@ public record StackPsCommand(StackKind kind) implements CliCommand {
                       ? Duration.ZERO
                       : Duration.between(task.createdAt(), now)),
               task.image(),
-              task.error().orElse("")));
+              task.state() == StackTasks.TaskState.PENDING && stacks.explains(stack, task.service())
+                  ? ""
+                  : task.error().orElse("")));
     }
     return new TextTable(tasks.tasks().isEmpty() ? List.of() : rows);
   }

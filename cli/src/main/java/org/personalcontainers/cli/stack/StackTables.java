@@ -10,8 +10,8 @@ import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.app.AppComposeFile;
+import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.StackName;
 
 /** Formats stacks and their services as tables and progress lines. */
 public final class StackTables {
@@ -73,16 +73,22 @@ public final class StackTables {
               status(stack),
               running + "/" + stack.services().size(),
               stack.source().map(source -> source.by() + ", " + source.file()).orElse(""),
-              withUpdates(stack.note(), stacks, stack.name())));
+              message(stack.note(), stacks, stack)));
     }
     return new TextTable(rows);
   }
 
-  /** Appends the stack's available image updates and failed checks to its note. */
-  public static String withUpdates(String note, StackList stacks, StackName name) {
+  /** Returns the first finding of the stack or else the note, followed by its image updates. */
+  public static String message(String note, StackList stacks, StackList.Stack stack) {
+    String problem =
+        stacks.findings().stream()
+            .filter(finding -> finding.concerns(stack.subject()))
+            .map(Finding::message)
+            .findFirst()
+            .orElse(note);
     Stream<String> updates =
         stacks.updates().stream()
-            .filter(update -> update.stack().equals(name))
+            .filter(update -> update.stack().equals(stack.name()))
             .map(
                 update ->
                     update
@@ -94,16 +100,17 @@ public final class StackTables {
                                         : "update available: ")
                                     + image.abbreviated())
                         .orElseGet(() -> update.error().orElse("")));
-    return Stream.concat(Stream.of(note), updates)
+    return Stream.concat(Stream.of(problem), updates)
         .filter(text -> !text.isEmpty())
         .distinct()
         .collect(Collectors.joining("; "));
   }
 
-  static TextTable services(List<StackList.Stack> stacks) {
+  /** Omits the errors that a finding explains. */
+  static TextTable services(StackList stacks) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("SERVICE", "STATUS", "REPLICAS", "IMAGE", "MESSAGE"));
-    for (StackList.Stack stack : stacks) {
+    for (StackList.Stack stack : stacks.stacks()) {
       for (StackList.Service service : stack.services()) {
         rows.add(
             List.of(
@@ -113,7 +120,7 @@ public final class StackTables {
                     ? "-"
                     : service.running() + "/" + service.desired(),
                 shortImage(service.image()),
-                service.note()));
+                stacks.explains(stack.name(), service.name()) ? "" : service.note()));
       }
     }
     return new TextTable(rows);

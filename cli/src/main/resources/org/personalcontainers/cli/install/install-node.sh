@@ -194,7 +194,7 @@ check() {
     print_cluster || check_new_node
     [ ! -S /run/personal-containers/manager.sock ] || echo "manager: running"
     [ ! -f $join_file ] || awk '{ print "join: " $0 }' $join_file
-    has_packages || echo "change: install the packages"
+    has_packages || printf '%s\n' "missing: packages" "change: install the packages"
     has_running_agent || echo "change: start the agent"
     has_group || echo "change: add $user to the group pcctl"
     has_cgroup_option || echo "change: enable the memory cgroup"

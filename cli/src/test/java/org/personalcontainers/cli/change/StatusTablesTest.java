@@ -2,6 +2,7 @@ package org.personalcontainers.cli.change;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.List;
@@ -80,10 +81,26 @@ final class StatusTablesTest {
   @Test
   void listsManagerOnlyWhenItBlocksCluster() {
     ClusterStatus blocked = status(ClusterStatus.State.BLOCKED);
-    assertEquals(List.of("pi1  Ready", MANAGER_PROBLEM), StatusTables.lines(blocked).subList(0, 2));
-    assertEquals(MANAGER_PROBLEM, StatusTables.logLines(blocked).getFirst());
-    assertFalse(
-        StatusTables.lines(status(ClusterStatus.State.RECONCILING)).contains(MANAGER_PROBLEM));
+    String problem = blocked.health().findings().getFirst().message();
+    assertEquals(List.of("pi1  Ready", problem), StatusTables.lines(blocked).subList(0, 2));
+    assertEquals(problem, StatusTables.logLines(blocked).getFirst());
+    assertFalse(StatusTables.lines(status(ClusterStatus.State.RECONCILING)).contains(problem));
+  }
+
+  @Test
+  void warnsAgainstPoweringOffWhileHealIsPending() {
+    Finding heal =
+        new Finding(
+            FindingCode.HEAL_PENDING,
+            Severity.INFO,
+            EventSubject.Kind.VOLUME.named("docker"),
+            Instant.EPOCH,
+            "",
+            "");
+    ClusterStatus status =
+        status(ClusterStatus.State.CONVERGED)
+            .withHealth(HealthReport.of(Instant.EPOCH, List.of(heal)), List.of());
+    assertTrue(StatusTables.lines(status).getLast().contains("do not power off"));
   }
 
   /** The last running step can be slow even though nothing is waiting. */

@@ -19,14 +19,4 @@ final class CliMessageFormatterTest {
         "warning: no certificate\n  hint: DNS has no record\n",
         CliMessageFormatter.warning("no certificate\nDNS has no record"));
   }
-
-  @Test
-  void splitsRemedyOnlyFromFileProblems() {
-    assertEquals(
-        "error: blog.yml:14:5: no such network\n  hint: create it; or remove it\n",
-        CliMessageFormatter.error(
-            CliMessageFormatter.splitRemedy(
-                "blog.yml:14:5: no such network; create it; or remove it")));
-    assertEquals("one; two", CliMessageFormatter.splitRemedy("one; two"));
-  }
 }

@@ -10,7 +10,7 @@ import org.personalcontainers.core.spec.tree.FileProblem;
  * @param code the stable cause, for programs
  * @param message what failed, and where
  * @param remedy what to do or run instead
- * @param problems all errors in a submitted file, one line each
+ * @param problems all errors in a submitted file, each with its remedy on a second line
  * @param conflict the revision that another client committed in the meantime
  * @param locations the problems that have a position in the submitted text
  */

@@ -14,6 +14,18 @@ public record OperationList(List<Item> operations) {
     operations = List.copyOf(operations);
   }
 
+  /** What an operation does. */
+  public enum Kind {
+    HEAL_FILES,
+    RESOLVE_SPLIT_BRAIN,
+    DELETE_VOLUME,
+    REPLICATE_VOLUME,
+    CHANGE_BRICKS,
+    SWITCH_STORAGE_TLS,
+    REPLACE_NODE,
+    RECOVER_CLUSTER
+  }
+
   /**
    * One operation.
    *
@@ -25,6 +37,7 @@ public record OperationList(List<Item> operations) {
    */
   public record Item(
       OperationId id,
+      Kind kind,
       String description,
       Optional<VolumeName> volume,
       Operation.State state,

@@ -7,6 +7,8 @@ import java.util.function.Predicate;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.StackName;
 
@@ -15,16 +17,27 @@ import org.personalcontainers.core.spec.StackName;
  *
  * @param hash identifies this response; a request that passes it blocks until the list changes
  * @param updates the services with automatic updates that do not run the newest image
+ * @param findings the health findings that concern these stacks; they do not affect the hash
  */
-public record StackList(String hash, List<Stack> stacks, List<ImageUpdate> updates) {
+public record StackList(
+    String hash, List<Stack> stacks, List<ImageUpdate> updates, List<Finding> findings) {
   public StackList {
     stacks = List.copyOf(stacks);
     updates = List.copyOf(updates);
+    List<EventSubject> subjects = stacks.stream().map(Stack::subject).toList();
+    findings =
+        findings.stream().filter(finding -> subjects.stream().anyMatch(finding::concerns)).toList();
   }
 
-  /** For stacks without image updates. */
+  /** For stacks without image updates and findings. */
   public StackList(String hash, List<Stack> stacks) {
-    this(hash, stacks, List.of());
+    this(hash, stacks, List.of(), List.of());
+  }
+
+  /** Returns whether a finding explains the state of the service. */
+  public boolean explains(StackName stack, ServiceName service) {
+    EventSubject subject = EventSubject.Kind.SERVICE.named(stack + "_" + service);
+    return findings.stream().anyMatch(finding -> finding.concerns(subject));
   }
 
   /** Returns the matching stacks with their updates. */
@@ -32,7 +45,10 @@ public record StackList(String hash, List<Stack> stacks, List<ImageUpdate> updat
     List<Stack> kept = stacks.stream().filter(predicate).toList();
     List<StackName> names = kept.stream().map(Stack::name).toList();
     return new StackList(
-        hash, kept, updates.stream().filter(update -> names.contains(update.stack())).toList());
+        hash,
+        kept,
+        updates.stream().filter(update -> names.contains(update.stack())).toList(),
+        findings);
   }
 
   /**
@@ -70,6 +86,10 @@ public record StackList(String hash, List<Stack> stacks, List<ImageUpdate> updat
     public Stack {
       services = List.copyOf(services);
       urls = List.copyOf(urls);
+    }
+
+    public EventSubject subject() {
+      return EventSubject.Kind.STACK.named(name);
     }
 
     /** For a stack without URLs and without a health check. */

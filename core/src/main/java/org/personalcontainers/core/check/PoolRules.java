@@ -94,7 +94,8 @@ final class PoolRules {
 
   private void checkUnreachablePeers(StorageStep.PoolStep step, GlusterPool pool) {
     for (Map.Entry<NodeName, Observation> entry : context.observations()) {
-      if (entry.getValue() instanceof Observation.Unreachable(var reason, Duration unreachableFor)
+      if (entry.getValue()
+              instanceof Observation.Unreachable(var reason, Duration unreachableFor, _)
           && unreachableFor.compareTo(DISCONNECT_DETECTION_TIME) < 0
           && isPeer(entry.getKey(), pool)) {
         violations.add(

@@ -33,23 +33,13 @@ public record ServiceStatus(
     int desired,
     int running,
     Rollout rollout,
-    Optional<String> error,
+    Optional<TaskError> error,
     long version,
     Optional<Integer> replicas,
     Optional<Instant> updateStart,
     Optional<Exit> lastExit,
     Optional<List<HostPath>> pinnedTo,
     Optional<SortedSet<String>> ingressNames) {
-  /** The start of the error of a task whose image could not be pulled. */
-  public static final String PULL_ERROR = "cannot pull image ";
-
-  /** The end of that error until the registry has been queried. */
-  public static final String UNKNOWN_PULL_CAUSE =
-      "check the image name, the registry login and the node's network";
-
-  /** Part of the error of a task that Docker stopped because it was unhealthy. */
-  public static final String HEALTH_CHECK_ERROR = "health check failed";
-
   /**
    * The exit of a container.
    *
@@ -90,6 +80,10 @@ public record ServiceStatus(
   public boolean wasUpdatedBy(DesiredStack.Running deployment) {
     return version > deployment.since()
         && updateStart.filter(deployment.earlierUpdates().orElse(List.of())::contains).isEmpty();
+  }
+
+  public boolean hasError(TaskError.Cause cause) {
+    return error.filter(found -> found.cause() == cause).isPresent();
   }
 
   /** Also true during the moments in which the restarted container runs. */
@@ -133,7 +127,7 @@ public record ServiceStatus(
     private int desired;
     private int running;
     private Rollout rollout;
-    private Optional<String> error;
+    private Optional<TaskError> error;
     private long version;
     private Optional<Integer> replicas;
     private Optional<Instant> updateStart;
@@ -187,7 +181,7 @@ public record ServiceStatus(
       return this;
     }
 
-    public Builder error(Optional<String> value) {
+    public Builder error(Optional<TaskError> value) {
       error = value;
       return this;
     }

@@ -24,9 +24,8 @@ public final class UnhealthyContainers {
   }
 
   /** Returns the error of a container that failed its health check. */
-  public Optional<String> error(String container) {
-    return Optional.ofNullable(nodes.get(container))
-        .map(node -> ServiceStatus.HEALTH_CHECK_ERROR + " (on " + node + ")");
+  public Optional<TaskError> error(String container) {
+    return Optional.ofNullable(nodes.get(container)).map(TaskError::unhealthy);
   }
 
   public SwarmStatus correct(SwarmStatus swarm) {
@@ -49,7 +48,7 @@ public final class UnhealthyContainers {
 
   /** An exit without an error was counted as a completion, so its replica is desired again. */
   private ServiceStatus correct(ServiceStatus service) {
-    Optional<String> error =
+    Optional<TaskError> error =
         service.lastExit().flatMap(ServiceStatus.Exit::container).flatMap(this::error);
     return error.isEmpty()
         ? service

@@ -129,7 +129,8 @@ final class DeleteVolumeDrill implements Drill {
         "the files to be deleted on two nodes",
         () ->
             status(node).runningOperations().stream()
-                .anyMatch(item -> item.phase().equals("deleting the files (66%)")));
+                .flatMap(item -> item.progress().stream())
+                .anyMatch(progress -> progress.done() == 2 && progress.total() == 3));
     node.output("systemctl", "stop", "volume-rm");
     return status(node).runningOperations().getFirst().id().value();
   }

@@ -28,7 +28,7 @@ interface HealthFault {
    * The only finding, apart from advice, that the fault may cause.
    *
    * @param node the node on which the drill runs {@code pcctl cluster status}
-   * @param phrases texts that the finding's message must contain
+   * @param phrases the names and errors that the finding's message must quote
    */
   record Expectation(FindingCode code, EventSubject subject, RealNode node, List<String> phrases) {
     Expectation(FindingCode code, EventSubject subject, RealNode node, String... phrases) {

@@ -156,7 +156,7 @@ final class ManagerFaults {
                       .anyMatch(
                           found ->
                               found.isSameAs(finding.get())
-                                  && found.message().contains("is unavailable")));
+                                  && found.message().contains("/opt/docker")));
           context.log(
               follower().run("pcctl", "cluster", "status").text().indent(4).stripTrailing());
         }

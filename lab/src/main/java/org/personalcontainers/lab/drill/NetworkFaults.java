@@ -43,7 +43,8 @@ final class NetworkFaults {
           FindingCode.PORT_BLOCKED,
           EventSubject.node(node.name()),
           node,
-          port + " is blocked on " + node.name());
+          String.valueOf(port),
+          node.name().value());
     }
 
     @Override

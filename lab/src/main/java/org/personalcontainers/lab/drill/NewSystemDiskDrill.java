@@ -1,6 +1,8 @@
 package org.personalcontainers.lab.drill;
 
 import java.util.List;
+import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.real.RealNode;
 
@@ -35,10 +37,12 @@ final class NewSystemDiskDrill implements Drill {
     NodeReplacement replacement = new NodeReplacement(context, pi1, NODE);
     replacement.requestJoin();
     write(pi1, "meanwhile");
-    List<String> approvals = replacement.replace();
-    context.log("  approvals requested: " + String.join("; ", approvals));
+    List<ApprovalList.Approval> approvals = replacement.replace();
+    context.log(
+        "  approvals requested: " + approvals.stream().map(ApprovalList.Approval::text).toList());
     context.check(
-        approvals.stream().noneMatch(text -> text.matches("(?s).*replace (blank )?brick.*")),
+        approvals.stream()
+            .noneMatch(approval -> approval.subject().kind() == PlanSubject.Kind.VOLUME),
         "the cluster asked to replace the existing brick");
     String now = node.shell(LIST_BRICKS);
     context.check(now.equals(bricks), "the bricks changed; now:\n" + now + "\nbefore:\n" + bricks);

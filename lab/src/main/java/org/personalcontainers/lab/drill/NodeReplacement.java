@@ -39,23 +39,23 @@ record NodeReplacement(DrillContext context, RealNode operatorNode, NodeName nod
   /**
    * Replaces the node and grants all approvals until the cluster is healthy.
    *
-   * @return the descriptions of the approved steps
+   * @return the approvals that were granted
    */
-  List<String> replace() {
+  List<ApprovalList.Approval> replace() {
     long startNanos = System.nanoTime();
     operatorNode.output("pcctl", "node", "replace", node.value(), "--yes", "--no-wait");
-    Map<ApprovalId, String> approved = new LinkedHashMap<>();
+    Map<ApprovalId, ApprovalList.Approval> approved = new LinkedHashMap<>();
     context.awaitHealthy(startNanos, node + " replaced", () -> approve(approved));
     return List.copyOf(approved.values());
   }
 
   /** Grants the approvals that are pending now. More can follow. */
-  private void approve(Map<ApprovalId, String> approved) {
+  private void approve(Map<ApprovalId, ApprovalList.Approval> approved) {
     String json = operatorNode.output("pcctl", "cluster", "approvals", "--output", "json");
     ApprovalList pending = APPROVALS_CODEC.read(json.getBytes(StandardCharsets.UTF_8));
     pending.approvals().stream()
         .filter(approval -> approval.state() == ApprovalList.State.PENDING)
-        .filter(approval -> approved.putIfAbsent(approval.id(), approval.text()) == null)
+        .filter(approval -> approved.putIfAbsent(approval.id(), approval) == null)
         .forEach(
             approval ->
                 operatorNode.output("pcctl", "cluster", "approve", approval.id().value(), "--yes"));

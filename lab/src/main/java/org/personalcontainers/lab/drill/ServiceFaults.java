@@ -63,9 +63,12 @@ final class ServiceFaults {
       return result;
     }
 
-    Expectation expectService(DrillContext context, FindingCode code, String phrase) {
+    Expectation expectService(DrillContext context, FindingCode code, String... phrases) {
       return new Expectation(
-          code, EventSubject.Kind.SERVICE.named(name() + "_web"), context.anyRunningNode(), phrase);
+          code,
+          EventSubject.Kind.SERVICE.named(name() + "_web"),
+          context.anyRunningNode(),
+          phrases);
     }
   }
 
@@ -95,7 +98,7 @@ final class ServiceFaults {
       context.check(
           !result.ok() && result.err().contains("health check failed"),
           "the deployment did not report the health check");
-      return expectService(context, FindingCode.SERVICE_UNHEALTHY, "health check failed");
+      return expectService(context, FindingCode.SERVICE_UNHEALTHY);
     }
   }
 
@@ -113,8 +116,7 @@ final class ServiceFaults {
           SERVE,
           "deploy: {replicas: %d, placement: {max_replicas_per_node: 1}}".formatted(nodes + 1),
           "--no-wait");
-      return expectService(
-          context, FindingCode.SERVICE_DEGRADED, "%d of %d tasks".formatted(nodes, nodes + 1));
+      return expectService(context, FindingCode.SERVICE_DEGRADED);
     }
   }
 

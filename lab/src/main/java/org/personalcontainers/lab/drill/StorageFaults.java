@@ -58,7 +58,7 @@ final class StorageFaults {
           bricks(context).stream().map(brick -> node(context, brick)).toList(),
           "hostname >> .%1$s; diverge .%1$s $DATA".formatted(FILE));
       return new Expectation(
-          FindingCode.VOLUME_SPLIT_BRAIN, VOLUME, context.anyRunningNode(), "1 file", FILE);
+          FindingCode.VOLUME_SPLIT_BRAIN, VOLUME, context.anyRunningNode(), FILE);
     }
 
     @Override

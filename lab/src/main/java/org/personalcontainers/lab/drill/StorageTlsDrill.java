@@ -7,6 +7,7 @@ import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.lab.cluster.LabIngress;
 import org.personalcontainers.lab.real.RealNode;
 
@@ -125,7 +126,7 @@ final class StorageTlsDrill implements Drill {
         .read(json.getBytes(StandardCharsets.UTF_8))
         .approvals()
         .stream()
-        .filter(approval -> approval.text().contains("storage TLS"))
+        .filter(approval -> approval.subject().kind() == PlanSubject.Kind.STORAGE_TLS)
         .map(approval -> approval.id().value())
         .findFirst();
   }

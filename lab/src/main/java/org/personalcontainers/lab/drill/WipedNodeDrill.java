@@ -1,7 +1,9 @@
 package org.personalcontainers.lab.drill;
 
 import java.time.Duration;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealNode;
 
@@ -43,7 +45,11 @@ final class WipedNodeDrill implements Drill {
             + admitResult.err());
     context.log("the wiped node " + NODE + " was rejected and listed as pending");
     context.check(
-        replacement.replace().stream().anyMatch(text -> text.contains("replace brick")),
+        replacement.replace().stream()
+            .anyMatch(
+                approval ->
+                    approval.subject().kind() == PlanSubject.Kind.VOLUME
+                        && approval.impact() == Impact.DESTRUCTIVE),
         "the old brick was replaced without an approval");
     String content = node.output("cat", "/opt/docker/services/wiped").strip();
     context.check(content.equals("kept"), "data written before the wipe was lost: " + content);

@@ -76,7 +76,11 @@ class RealStackContractTest extends StackContract {
         () -> {
           Optional.of(service(node, name))
               .filter(
-                  status -> status.error().filter(error -> error.contains(fragment)).isPresent())
+                  status ->
+                      status
+                          .error()
+                          .filter(error -> error.message().contains(fragment))
+                          .isPresent())
               .ifPresent(matches::add);
           return !matches.isEmpty();
         });
@@ -103,7 +107,7 @@ class RealStackContractTest extends StackContract {
     deployAndAwait(node, WEB_ONLY);
     ServiceStatus web = awaitTaskError(node, WEB, "cannot pull image example.org/nothing:1");
     assertEquals(0, web.running());
-    String error = web.error().orElseThrow();
+    String error = web.error().orElseThrow().message();
     assertTrue(error.contains("example.org/nothing:1 (on " + node.name() + "): "), error);
   }
 

@@ -240,7 +240,7 @@ final class InputMutations {
         (name, observation) ->
             switch (observation) {
               case Observation.Reachable observed -> observed;
-              case Observation.Unreachable(String reason, Duration duration) ->
+              case Observation.Unreachable(String reason, Duration duration, _) ->
                   new Observation.Unreachable(reason, Duration.ofHours(1));
             });
   }

@@ -21,6 +21,8 @@ import org.personalcontainers.transport.http.AgentErrorException;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestNotSentException;
+import org.personalcontainers.transport.http.UnexpectedPeerException;
+import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
 /** The leader's side of the agent protocol. Calls block, with timeouts. */
@@ -74,7 +76,7 @@ final class AgentClient {
       rollbackDetector.check(observed);
       return toResult(observed, fence, signer);
     } catch (IOException | DecodeException e) {
-      return new ObserveResult.Failure(describe(e));
+      return new ObserveResult.Failure(describe(e), identityProblem(e));
     }
   }
 
@@ -90,12 +92,22 @@ final class AgentClient {
     try {
       return decode(agent.call(call, timeout)).observation();
     } catch (IOException | DecodeException e) {
-      return new Observation.Unreachable(describe(e), Duration.ZERO);
+      return new Observation.Unreachable(describe(e), Duration.ZERO, identityProblem(e));
     }
   }
 
   private static ObserveResponse decode(ClientResponse response) throws AgentErrorException {
     return AgentProtocol.readObserveResponse(response.orThrow().body());
+  }
+
+  private static Optional<Observation.IdentityProblem> identityProblem(Exception error) {
+    if (error instanceof AgentErrorException response && response.error().code().status() == 403) {
+      return Optional.of(new Observation.IdentityProblem.ManagerRevoked());
+    }
+    return error instanceof UnexpectedPeerException unexpected
+            && unexpected.peer() instanceof RemotePeer.Unauthenticated peer
+        ? Optional.of(new Observation.IdentityProblem.UnknownKey(peer.fingerprint().toString()))
+        : Optional.empty();
   }
 
   private static ObserveResult toResult(
@@ -107,7 +119,7 @@ final class AgentClient {
     return switch (observed.observation()) {
       case Observation.Reachable observation ->
           new ObserveResult.Success(observation, observed.fence().orElse(sentFence));
-      case Observation.Unreachable(String reason, Duration since) ->
+      case Observation.Unreachable(String reason, Duration since, _) ->
           new ObserveResult.Failure(reason);
     };
   }

@@ -66,10 +66,10 @@ public final class ReadOnlyObserver {
   }
 
   private Observation withDuration(NodeName node, Observation observation) {
-    return observation instanceof Observation.Unreachable(String reason, _)
-            && last.get(node) instanceof Observation.Unreachable(_, Duration before)
+    return observation instanceof Observation.Unreachable(String reason, _, var identity)
+            && last.get(node) instanceof Observation.Unreachable(_, Duration before, _)
             && sinceLastRound().compareTo(MAX_PAUSE) < 0
-        ? new Observation.Unreachable(reason, before.plus(sinceLastRound()))
+        ? new Observation.Unreachable(reason, before.plus(sinceLastRound()), identity)
         : observation;
   }
 

@@ -124,7 +124,8 @@ public final class ManagerApi implements RequestHandler {
     routes.add(ApiRoute.of(ApiEndpoints.DIAGNOSE_RECOVERY, recovery::diagnose));
     routes.add(ApiRoute.of(ApiEndpoints.REBUILD_STORE, recovery::rebuild));
     routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
-    StackEndpoints stacks = new StackEndpoints(context, new BindSourceUploads(context));
+    StackEndpoints stacks =
+        new StackEndpoints(context, dependencies.health(), new BindSourceUploads(context));
     routes.addAll(stacks.all());
     routes.addAll(new DeployFormEndpoints(context, stacks).all());
     routes.addAll(new StackLogEndpoints(context).all());

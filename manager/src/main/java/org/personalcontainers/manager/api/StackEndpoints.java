@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.DeployStackRequest;
@@ -22,12 +23,14 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
+import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.preview.PlanView;
 import org.personalcontainers.manager.registry.ImageExistenceCheck;
 import org.personalcontainers.manager.registry.ImageUpdateRecord;
@@ -44,7 +47,8 @@ import org.personalcontainers.manager.stack.StackUpdater;
 import org.personalcontainers.manager.stack.StackView;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
-record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
+record StackEndpoints(
+    ApiContext context, Supplier<Optional<HealthMonitor>> health, BindSourceUploads uploads) {
   private static final Set<PlanResponse.Kind> TRANSIENT_KINDS =
       EnumSet.of(PlanResponse.Kind.NODE, PlanResponse.Kind.DEPENDENCY, PlanResponse.Kind.SAFETY);
 
@@ -89,14 +93,16 @@ record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
     long end = System.nanoTime() + StatusEndpoints.waitTimeout(apiRequest).toNanos();
     while (true) {
       long changes = context.cluster().changes();
-      StackList stacks =
-          stacks(
-              apiRequest.isSet(ApiParameters.LEADER_ONLY)
-                  ? ClusterSnapshot.of(context.lastPass())
-                  : context.snapshot());
+      ClusterSnapshot snapshot =
+          apiRequest.isSet(ApiParameters.LEADER_ONLY)
+              ? ClusterSnapshot.of(context.lastPass())
+              : context.snapshot();
+      StackList stacks = stacks(snapshot);
       long left = end - System.nanoTime();
       if (!stacks.hash().equals(knownHash) || left <= 0) {
-        return stacks;
+        List<Finding> findings =
+            health.get().orElseThrow().reportWithoutPolling(snapshot).findings();
+        return new StackList(stacks.hash(), stacks.stacks(), stacks.updates(), findings);
       }
       context.cluster().awaitChange(changes, Duration.ofNanos(left));
     }
@@ -109,7 +115,7 @@ record StackEndpoints(ApiContext context, BindSourceUploads uploads) {
             .toList();
     List<StackList.ImageUpdate> updates = ImageUpdateRecord.list(context.cluster().documents());
     String hash = ContentHash.of((all + "" + updates).getBytes(StandardCharsets.UTF_8)).value();
-    return new StackList(hash.substring(0, 16), all, updates);
+    return new StackList(hash.substring(0, 16), all, updates, List.of());
   }
 
   /**

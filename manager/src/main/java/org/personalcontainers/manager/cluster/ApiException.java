@@ -76,7 +76,8 @@ public final class ApiException extends RuntimeException {
   /** The problems must be in the compose file itself. */
   public static ApiException invalidStack(List<FileProblem> problems) {
     return invalidStack(
-            problems.stream().map(FileProblem::toString).toList(), "fix the file and try again")
+            problems.stream().map(FileProblem::withRemedyLine).toList(),
+            "fix the file and try again")
         .at(problems);
   }
 
@@ -87,7 +88,7 @@ public final class ApiException extends RuntimeException {
             error.code(),
             error.message(),
             error.remedy(),
-            problems.stream().map(FileProblem::toString).toList(),
+            problems.stream().map(FileProblem::withRemedyLine).toList(),
             error.conflict(),
             Optional.of(problems.stream().map(ApiError.Location::of).toList())));
   }

@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.health;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
@@ -12,25 +10,20 @@ import org.personalcontainers.manager.join.AdmissionRevocation;
 
 /** Reports members whose agent responds without its certificate. */
 final class IdentityHealthCheck implements HealthCheck {
-  /** Part of the error of a connection to a peer that the cluster has not certified. */
-  private static final Pattern UNKNOWN_KEY =
-      Pattern.compile("found an unauthenticated peer with key (\\w+)");
-
   @Override
   public void check(HealthInput input, FindingCollector findings) {
     for (NodeSpec node : input.cluster().spec().nodes().values()) {
       if (input.cluster().observations().get(node.name())
-          instanceof Observation.Unreachable(String reason, _)) {
-        Matcher key = UNKNOWN_KEY.matcher(reason);
-        if (key.find() && AdmissionRevocation.isAdmitted(input.documents(), node.name())) {
-          findings.add(
-              FindingCode.NODE_IDENTITY_LOST,
-              Severity.WARNING,
-              EventSubject.node(node.name()),
-              "The machine at %s has no certificate for node %s, so the cluster cannot manage it. Its identity was deleted, or it was reinstalled. Its key is %s."
-                  .formatted(node.address(), node.name(), key.group(1)),
-              remedy(node.name(), input));
-        }
+              instanceof Observation.Unreachable(_, _, var identity)
+          && identity.orElse(null) instanceof Observation.IdentityProblem.UnknownKey(String key)
+          && AdmissionRevocation.isAdmitted(input.documents(), node.name())) {
+        findings.add(
+            FindingCode.NODE_IDENTITY_LOST,
+            Severity.WARNING,
+            EventSubject.node(node.name()),
+            "The machine at %s has no certificate for node %s, so the cluster cannot manage it. Its identity was deleted, or it was reinstalled. Its key is %s."
+                .formatted(node.address(), node.name(), key),
+            remedy(node.name(), input));
       }
     }
   }

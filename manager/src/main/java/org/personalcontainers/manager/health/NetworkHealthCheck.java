@@ -241,10 +241,13 @@ final class NetworkHealthCheck implements HealthCheck {
   }
 
   private static String list(SortedSet<NodeName> nodes) {
-    String names =
-        nodes.stream().limit(MAX_LISTED).map(NodeName::value).collect(Collectors.joining(", "));
-    return nodes.size() > MAX_LISTED
-        ? names + " and " + (nodes.size() - MAX_LISTED) + " more"
-        : names.replaceFirst(", ([^,]*)$", " and $1");
+    List<String> names =
+        new ArrayList<>(nodes.stream().limit(MAX_LISTED).map(NodeName::value).toList());
+    if (nodes.size() <= 1) {
+      return String.join("", names);
+    }
+    String last =
+        nodes.size() > MAX_LISTED ? (nodes.size() - MAX_LISTED) + " more" : names.removeLast();
+    return String.join(", ", names) + " and " + last;
   }
 }

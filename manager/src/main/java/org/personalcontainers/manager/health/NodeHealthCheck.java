@@ -47,7 +47,7 @@ final class NodeHealthCheck implements HealthCheck {
 
   private static Optional<String> observationError(NodeName node, HealthInput input) {
     return input.cluster().observations().get(node)
-            instanceof Observation.Unreachable(String reason, _)
+            instanceof Observation.Unreachable(String reason, _, _)
         ? Optional.of(reason)
         : Optional.empty();
   }

@@ -18,10 +18,7 @@ import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StorageStep;
@@ -65,7 +62,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
                     .add(wait));
     groups.forEach((key, waits) -> add(key, waits, findings));
     addMissingReports(input, findings);
-    addUnknownHealCounts(input, findings);
+
     input
         .nodes()
         .forEach(
@@ -270,24 +267,6 @@ final class ReconciliationHealthCheck implements HealthCheck {
             "The agent on %s does not report the health of its node.".formatted(node),
             "If it is older than the managers, upgrade it. Otherwise, run on %s: journalctl -u personal-containers-agent"
                 .formatted(node));
-      }
-    }
-  }
-
-  /** A slow node may report the count in one observation and not in the next, so this is advice. */
-  private static void addUnknownHealCounts(HealthInput input, FindingCollector findings) {
-    for (VolumeName name : input.cluster().spec().storage().volumes().keySet()) {
-      if (input.cluster().volume(name).orElse(null) instanceof GlusterVolume volume
-          && volume.pendingHeals() instanceof Fact.Unknown<Integer>(String reason)
-          && volume.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
-          && !findings.has(OUTAGES)) {
-        findings.add(
-            FindingCode.HEALTH_UNKNOWN,
-            Severity.INFO,
-            EventSubject.Kind.VOLUME.named(name),
-            "Gluster does not report whether volume \"%s\" has files pending heal: %s."
-                .formatted(name, reason),
-            "Before you power off a node, run: pcctl node safe NODE");
       }
     }
   }

@@ -14,8 +14,8 @@ final class RevokedManagerHealthCheck implements HealthCheck {
         .observations()
         .forEach(
             (node, observation) -> {
-              if (observation instanceof Observation.Unreachable(String reason, _)
-                  && reason.startsWith("the agent returned status 403")) {
+              if (observation instanceof Observation.Unreachable(_, _, var identity)
+                  && identity.orElse(null) instanceof Observation.IdentityProblem.ManagerRevoked) {
                 findings.markOutageExplained(node);
                 findings.add(
                     FindingCode.MANAGER_REVOKED,

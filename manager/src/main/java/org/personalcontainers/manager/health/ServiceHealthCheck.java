@@ -3,21 +3,25 @@ package org.personalcontainers.manager.health;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.TaskError;
+import org.personalcontainers.core.status.TaskError.Cause;
+import org.personalcontainers.manager.stack.VolumePins;
 
 /** Reports services whose tasks are missing, keep exiting or fail their health check. */
 final class ServiceHealthCheck implements HealthCheck {
-  /** Swarm's scheduler reports this if a task cannot be placed while a node is down. */
-  private static final String NODE_DOWN_ERROR = "not available for new tasks";
-
   @Override
   public void check(HealthInput input, FindingCollector findings) {
     if (findings.has(FindingCode.QUORUM_LOST)) {
@@ -39,7 +43,12 @@ final class ServiceHealthCheck implements HealthCheck {
         .forEach(
             open ->
                 findings.add(
-                    open.code(), open.severity(), open.subject(), open.message(), open.remedy()));
+                    open.code(),
+                    open.severity(),
+                    open.subject(),
+                    open.message(),
+                    open.remedy(),
+                    open.affected().toArray(EventSubject[]::new)));
   }
 
   private static void check(
@@ -76,7 +85,8 @@ final class ServiceHealthCheck implements HealthCheck {
                   status.isManaged()
                       ? "pcctl stack ps " + stack
                       : "docker stack ps --no-trunc " + stack;
-              new ServiceEvaluation(input, findings, stack + "_" + name, service, logs, tasks)
+              new ServiceEvaluation(
+                      input, findings, stack, stack + "_" + name, service, logs, tasks)
                   .run(isDeploying);
             });
   }
@@ -84,6 +94,7 @@ final class ServiceHealthCheck implements HealthCheck {
   private record ServiceEvaluation(
       HealthInput input,
       FindingCollector findings,
+      StackName stack,
       String name,
       ServiceStatus service,
       String logsCommand,
@@ -102,7 +113,7 @@ final class ServiceHealthCheck implements HealthCheck {
               "A task may be pulling its image or waiting for its health check. To see its state, run: "
                   + tasksCommand);
         }
-      } else if (error().contains(ServiceStatus.HEALTH_CHECK_ERROR)) {
+      } else if (service.hasError(Cause.UNHEALTHY)) {
         add(
             FindingCode.SERVICE_UNHEALTHY,
             "is unhealthy, so Docker stops its containers",
@@ -111,7 +122,10 @@ final class ServiceHealthCheck implements HealthCheck {
         add(
             FindingCode.SERVICE_DEGRADED,
             "has %d of %d tasks running".formatted(service.running(), service.desired()),
-            "To see why its tasks do not run, run: " + tasksCommand);
+            pinnedNode()
+                .filter(this::isInactive)
+                .map(node -> "To start it, run: pcctl node activate " + node)
+                .orElse("To see why its tasks do not run, run: " + tasksCommand));
       } else if (lacksTasks || isOpen(FindingCode.SERVICE_CRASH_LOOP)) {
         // A service that crashed while it waited for its database, and runs now, is not reported.
         add(
@@ -121,9 +135,14 @@ final class ServiceHealthCheck implements HealthCheck {
       }
     }
 
+    /** Adds the service to the finding of the volume or node that it is waiting for, if any. */
     private boolean isExplained() {
-      if (findings.has(FindingCode.VOLUME_UNAVAILABLE) && error().contains("mount")) {
-        return true;
+      for (Finding volume : findings.all()) {
+        if (volume.code() == FindingCode.VOLUME_UNAVAILABLE
+            && service.hasError(Cause.MOUNT_FAILED)) {
+          addToFindingOf(volume.subject(), "Service %s cannot start.".formatted(name));
+          return true;
+        }
       }
       List<NodeName> down =
           input.cluster().spec().nodes().keySet().stream()
@@ -133,24 +152,54 @@ final class ServiceHealthCheck implements HealthCheck {
           || input.open().stream().anyMatch(open -> open.subject().equals(subject()))) {
         return false;
       }
-      if (!error().contains(NODE_DOWN_ERROR)) {
-        return down.stream().anyMatch(node -> error().contains("(on " + node + ")"));
+      if (!service.hasError(Cause.NODE_UNAVAILABLE)) {
+        return service.error().flatMap(TaskError::node).filter(down::contains).isPresent();
       }
-      if (service.running() == 0) {
-        NodeName node =
-            down.stream()
-                .filter(found -> error().contains("== " + found))
-                .findFirst()
-                .orElse(down.getFirst());
-        findings.appendToMessage(
+      NodeName node = pinnedNode().orElse(down.getFirst());
+      if (down.contains(node)) {
+        addToFindingOf(
             EventSubject.node(node),
-            "Service %s is down because no other node can run it.".formatted(name));
+            service.running() == 0
+                ? "Service %s is down because no other node can run it%s."
+                    .formatted(name, localData(node))
+                : "Service %s lacks tasks that no other node can run.".formatted(name));
       }
-      return true;
+      return down.contains(node);
     }
 
-    private String error() {
-      return service.error().orElse("");
+    private void addToFindingOf(EventSubject cause, String sentence) {
+      findings.appendToMessage(cause, sentence, subject(), EventSubject.Kind.STACK.named(stack));
+    }
+
+    /** Returns the only node that can run the service, if that node is unavailable. */
+    private Optional<NodeName> pinnedNode() {
+      return service
+          .error()
+          .filter(_ -> service.hasError(Cause.NODE_UNAVAILABLE))
+          .flatMap(TaskError::node);
+    }
+
+    private boolean isInactive(NodeName node) {
+      return input
+          .cluster()
+          .member(node)
+          .filter(member -> member.availability() != Availability.ACTIVE)
+          .isPresent();
+    }
+
+    /** Names the data for which the cluster pinned the service. The user wrote no constraint. */
+    private String localData(NodeName node) {
+      List<String> data =
+          Stream.concat(
+                  new VolumePins(input.documents())
+                      .all().stream()
+                          .filter(pin -> pin.stack().equals(stack) && pin.node().equals(node))
+                          .map(pin -> "volume " + pin.volume()),
+                  service.pinnedTo().stream().flatMap(List::stream).map(HostPath::value))
+              .toList();
+      return data.isEmpty()
+          ? ""
+          : ": its stack's data (%s) is only on %s".formatted(String.join(", ", data), node);
     }
 
     private EventSubject subject() {
@@ -163,13 +212,24 @@ final class ServiceHealthCheck implements HealthCheck {
     }
 
     private void add(FindingCode code, String problem, String remedy) {
-      String details = service.error().map(text -> " Last error: " + text + ".").orElse("");
+      String details =
+          pinnedNode()
+              .map(
+                  node ->
+                      " It can run only on %s, which is %s%s."
+                          .formatted(
+                              node,
+                              isInactive(node) ? "drained or paused" : "down",
+                              localData(node)))
+              .or(() -> service.error().map(error -> " Last error: " + error.message() + "."))
+              .orElse("");
       findings.add(
           code,
           Severity.WARNING,
           subject(),
           "Service %s %s.%s".formatted(name, problem, details),
-          remedy);
+          remedy,
+          EventSubject.Kind.STACK.named(stack));
     }
   }
 }

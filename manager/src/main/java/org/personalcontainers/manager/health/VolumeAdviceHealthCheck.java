@@ -3,6 +3,7 @@ package org.personalcontainers.manager.health;
 import java.util.List;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.status.Brick;
 
 /** Gives advice on volumes that work, but put data at risk. */
 final class VolumeAdviceHealthCheck implements HealthCheck {
@@ -12,6 +13,7 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
   public void check(HealthInput input, FindingCollector findings) {
     int nodes = input.cluster().spec().nodes().size();
     for (VolumeState volume : VolumeState.all(input)) {
+      checkPendingHeals(volume, findings);
       boolean isChanging =
           input.cluster().ledger().operations().runningOn(volume.name()).isPresent();
       if (nodes >= NODES_FOR_REPLICATION
@@ -55,6 +57,40 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
                 .formatted(volume.name(), VolumeState.describePaths(databases, databases.size())),
             "Stop the service, move its data to a named volume, and deploy it again.");
       }
+    }
+  }
+
+  /**
+   * Only the bricks tell a backlog from files that are being written. Counting can take minutes.
+   */
+  private static void checkPendingHeals(VolumeState volume, FindingCollector findings) {
+    boolean mayBePending =
+        volume
+            .input()
+            .cluster()
+            .volume(volume.name())
+            .filter(
+                found ->
+                    found.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE))
+            .filter(
+                found ->
+                    found
+                        .pendingHeals()
+                        .ifKnown()
+                        .map(count -> count > 0 && volume.brickHealth().findAny().isEmpty())
+                        .orElse(true))
+            .isPresent();
+    if (mayBePending
+        && volume.bricks().stream().noneMatch(brick -> findings.explainsOutageOf(brick.node()))
+        && !findings.has(
+            FindingCode.QUORUM_LOST, FindingCode.NETWORK_PARTITION, FindingCode.PORT_BLOCKED)
+        && findings.all().stream().noneMatch(finding -> finding.concerns(volume.subject()))) {
+      findings.add(
+          FindingCode.HEAL_PENDING,
+          Severity.INFO,
+          volume.subject(),
+          "Volume \"%s\" may have files pending heal. ".formatted(volume.name()),
+          "Before you power off a node, run: pcctl node safe NODE");
     }
   }
 }

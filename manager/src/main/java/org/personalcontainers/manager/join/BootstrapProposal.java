@@ -83,7 +83,7 @@ record BootstrapProposal(
           throw new BootstrapException(
               "cluster.yml is invalid",
               "fix the listed problems and try again",
-              problems.stream().map(FileProblem::toString).toList());
+              problems.stream().map(FileProblem::withRemedyLine).toList());
     };
   }
 

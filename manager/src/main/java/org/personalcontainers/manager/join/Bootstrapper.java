@@ -194,7 +194,7 @@ public final class Bootstrapper {
     throw new BootstrapException(
         "cluster.yml contains unknown stack settings",
         "fix cluster.yml and try again",
-        unknown.stream().map(FileProblem::toString).toList());
+        unknown.stream().map(FileProblem::withRemedyLine).toList());
   }
 
   private Result create(BootstrapProposal draft, JoinKeyList.CreateRequest keyOptions)

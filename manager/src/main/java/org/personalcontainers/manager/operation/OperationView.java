@@ -9,6 +9,7 @@ import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationProgress;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
@@ -23,6 +24,19 @@ public record OperationView(Ledger ledger, Plan plan) {
 
   public List<OperationList.Item> running() {
     return ledger.operations().running().stream().map(this::of).toList();
+  }
+
+  private static OperationList.Kind kind(OperationTask task) {
+    return switch (task) {
+      case OperationTask.HealFiles _ -> OperationList.Kind.HEAL_FILES;
+      case OperationTask.ResolveSplitBrain _ -> OperationList.Kind.RESOLVE_SPLIT_BRAIN;
+      case OperationTask.DeleteVolume _ -> OperationList.Kind.DELETE_VOLUME;
+      case OperationTask.ReplicateVolume _ -> OperationList.Kind.REPLICATE_VOLUME;
+      case OperationTask.ChangeBricks _ -> OperationList.Kind.CHANGE_BRICKS;
+      case OperationTask.SwitchStorageTls _ -> OperationList.Kind.SWITCH_STORAGE_TLS;
+      case OperationTask.ReplaceNode _ -> OperationList.Kind.REPLACE_NODE;
+      case OperationTask.RecoverCluster _ -> OperationList.Kind.RECOVER_CLUSTER;
+    };
   }
 
   public OperationList.Item of(Operation operation) {
@@ -45,6 +59,7 @@ public record OperationView(Ledger ledger, Plan plan) {
     boolean cancelable = operation.isRunning() && operation.task().cancelable(ledger);
     return new OperationList.Item(
         operation.id(),
+        kind(operation.task()),
         operation.task().description(),
         operation.task().volume(),
         operation.state(),

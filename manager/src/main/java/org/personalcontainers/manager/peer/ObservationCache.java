@@ -107,8 +107,8 @@ final class ObservationCache {
       case Observation.Reachable(var status, var jobs) ->
           new Observation.Reachable(
               status, jobs.stream().map(ObservationCache::withoutDurations).toList());
-      case Observation.Unreachable(String reason, var since) ->
-          new Observation.Unreachable(reason, Duration.ZERO);
+      case Observation.Unreachable(String reason, _, var identity) ->
+          new Observation.Unreachable(reason, Duration.ZERO, identity);
     };
   }
 

@@ -89,7 +89,7 @@ public final class DesiredManagers {
       return true;
     }
     return input.observations().get(node)
-            instanceof Observation.Unreachable(var reason, Duration steadyFor)
+            instanceof Observation.Unreachable(var reason, Duration steadyFor, _)
         && steadyFor.compareTo(UNREACHABLE_TIMEOUT) >= 0;
   }
 

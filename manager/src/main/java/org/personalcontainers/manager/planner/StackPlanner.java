@@ -17,6 +17,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.core.step.SwarmStep;
 
 /**
@@ -184,7 +185,7 @@ final class StackPlanner implements ResourcePlanner {
         "service "
             + name
             + " failed to start and was rolled back: "
-            + service.error().orElse("swarm reported no error"),
+            + service.error().map(TaskError::message).orElse("swarm reported no error"),
         "fix the problem and run: pcctl stack deploy FILE --name "
             + stack
             + rollbackHint(stack, service));

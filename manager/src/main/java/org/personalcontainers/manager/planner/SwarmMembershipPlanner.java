@@ -95,7 +95,7 @@ final class SwarmMembershipPlanner implements ResourcePlanner {
             + " the same name";
     builder.addWaiting(SUBJECT, node, new Reason.Unreachable(remedy));
     if (input.observations().get(node)
-            instanceof Observation.Unreachable(String reason, Duration since)
+            instanceof Observation.Unreachable(String reason, Duration since, _)
         && since.compareTo(REBOOT_TIMEOUT) >= 0) {
       proposeOtherNode(input, node, builder);
     }

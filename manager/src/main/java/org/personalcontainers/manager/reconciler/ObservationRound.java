@@ -35,7 +35,7 @@ final class ObservationRound {
   private final long createdAt;
   private final Map<NodeName, Long> lastResponses = new HashMap<>();
   private final SortedMap<NodeName, Observation.Reachable> observed = new TreeMap<>();
-  private final Map<NodeName, String> failures = new HashMap<>();
+  private final Map<NodeName, ObserveResult.Failure> failures = new HashMap<>();
   private Set<NodeName> nodes = Set.of();
   private long round;
   private long startedAt;
@@ -117,9 +117,9 @@ final class ObservationRound {
           observed.put(node, inFlight.addJobs(node, observation));
         }
       }
-      case ObserveResult.Failure(String reason) -> {
+      case ObserveResult.Failure failure -> {
         if (requestRound == round) {
-          failures.put(node, reason);
+          failures.put(node, failure);
         }
       }
     }
@@ -169,8 +169,10 @@ final class ObservationRound {
 
   /** For a node that never responded, the duration counts from the start of this leadership. */
   private Observation unreachable(NodeName node) {
-    String reason = failures.getOrDefault(node, "timed out waiting for a response");
+    ObserveResult.Failure failure =
+        failures.getOrDefault(node, new ObserveResult.Failure("timed out waiting for a response"));
     long lastResponse = lastResponses.getOrDefault(node, createdAt);
-    return new Observation.Unreachable(reason, Duration.ofMillis(clock.now() - lastResponse));
+    return new Observation.Unreachable(
+        failure.reason(), Duration.ofMillis(clock.now() - lastResponse), failure.identity());
   }
 }

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.reconciler;
 
+import java.util.Optional;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.step.Fence;
 
@@ -13,5 +14,10 @@ public sealed interface ObserveResult {
   record Success(Observation.Reachable observation, Fence highestFence) implements ObserveResult {}
 
   /** The node is unreachable, its agent is not running, or the agent has an unexpected identity. */
-  record Failure(String reason) implements ObserveResult {}
+  record Failure(String reason, Optional<Observation.IdentityProblem> identity)
+      implements ObserveResult {
+    public Failure(String reason) {
+      this(reason, Optional.empty());
+    }
+  }
 }

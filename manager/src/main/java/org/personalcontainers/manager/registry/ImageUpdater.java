@@ -36,7 +36,6 @@ import org.personalcontainers.manager.stack.StackStateLookup;
 
 /** Finds newer images for the services of one stack, and deploys them as a new revision. */
 public record ImageUpdater(ApiContext context, StackName name) {
-  private static final String CAUSE = "update image to ";
 
   /**
    * An image that services of the stack follow.
@@ -165,7 +164,9 @@ public record ImageUpdater(ApiContext context, StackName name) {
     ServiceOverrider overrider = new ServiceOverrider(context, name);
     Optional<Integer> replaced = overrider.effectiveNumber();
     Map<ServiceName, ServiceOverride> previous = unrecordedDigests(overrider.next(request), images);
-    DeployStackResult result = overrider.apply(changes, CAUSE + text, request);
+    DeployStackResult result =
+        overrider.apply(
+            changes, StackRevision.CauseKind.IMAGE_UPDATE, "update image to " + text, request);
     if (result.outcome() == ApplySpecResult.Outcome.CHANGED && !images.isEmpty()) {
       context.recordEvent(
           request,
@@ -218,10 +219,11 @@ public record ImageUpdater(ApiContext context, StackName name) {
     StackRepository repository = StackRepository.of(context);
     Set<String> digests = new TreeSet<>();
     repository.rolledBack(name).stream()
-        .filter(revision -> revision.cause().startsWith(CAUSE))
+        .filter(revision -> revision.causeKind() == StackRevision.CauseKind.IMAGE_UPDATE)
         .forEach(revision -> digests.addAll(digests(revision)));
     List<StackRevision> revisions = repository.revisions(name);
-    if (revisions.size() > 1 && revisions.getFirst().cause().startsWith("rollback to")) {
+    if (revisions.size() > 1
+        && revisions.getFirst().causeKind() == StackRevision.CauseKind.ROLLBACK) {
       digests.addAll(digests(revisions.get(1)));
     }
     if (!digests.isEmpty()) {

@@ -14,6 +14,7 @@ import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.transport.agent.AgentEndpoints;
@@ -140,7 +141,7 @@ public final class RegistryController {
   }
 
   private static boolean isPullError(ServiceStatus service) {
-    return service.error().orElse("").startsWith(ServiceStatus.PULL_ERROR);
+    return service.error().flatMap(TaskError::image).isPresent();
   }
 
   /** After swarm's rollback, only the error names the image that could not be pulled. */
@@ -148,10 +149,6 @@ public final class RegistryController {
     if (!service.rollout().hasFailed()) {
       return service.error().flatMap(_ -> service.pinnedImage());
     }
-    return service
-        .error()
-        .filter(_ -> isPullError(service))
-        .map(error -> error.substring(ServiceStatus.PULL_ERROR.length()).replaceFirst(":? .*", ""))
-        .flatMap(ImageReference::parse);
+    return service.error().flatMap(TaskError::image);
   }
 }

@@ -255,7 +255,7 @@ public record DeployRequestParser(
 
   private List<String> warnings(DeployStackRequest request, List<FileProblem> parseWarnings) {
     List<String> warnings =
-        new ArrayList<>(parseWarnings.stream().map(FileProblem::toString).toList());
+        new ArrayList<>(parseWarnings.stream().map(FileProblem::withRemedyLine).toList());
     specSettings.values().byName().keySet().stream()
         .filter(variable -> !request.text().contains(variable.value()))
         .map(
@@ -309,7 +309,7 @@ public record DeployRequestParser(
               "check that pcctl and the manager have the same version");
       case RenderResult.Invalid(List<FileProblem> inEnvFiles) ->
           throw ApiException.invalidStack(
-              inEnvFiles.stream().map(FileProblem::toString).toList(),
+              inEnvFiles.stream().map(FileProblem::withRemedyLine).toList(),
               "fix the file and try again");
       case RenderResult.Ready(var stack, var services, SecretReferences secrets) ->
           checkSize(

@@ -13,7 +13,6 @@ import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.manager.stack.HealthGateController.Timing;
 import org.personalcontainers.manager.stack.IngressCheck.Health;
 
@@ -99,10 +98,14 @@ final class DeploymentMonitor {
    * Evaluates an observation. A deployment that has already failed can only pass.
    *
    * @param rejection Docker's reason for rejecting the stack
+   * @param awaitsRegistry whether a pull has failed for a reason that is not known yet
    * @param now the time on a monotonic clock
    */
   Optional<Verdict> evaluate(
-      List<StackList.Service> services, Optional<String> rejection, Duration now) {
+      List<StackList.Service> services,
+      Optional<String> rejection,
+      boolean awaitsRegistry,
+      Duration now) {
     Optional<Verdict> verdict;
     if (services.stream().allMatch(service -> service.state() == State.RUNNING)) {
       verdict = whileRunning(now);
@@ -111,13 +114,16 @@ final class DeploymentMonitor {
       responding.stop();
       unreachable.stop();
       requests = List.of();
-      verdict = whileNotRunning(services, rejection, now);
+      verdict = whileNotRunning(services, rejection, awaitsRegistry, now);
     }
     return verdict.filter(found -> isPending() || found.decision() == Decision.PASS);
   }
 
   private Optional<Verdict> whileNotRunning(
-      List<StackList.Service> services, Optional<String> rejection, Duration now) {
+      List<StackList.Service> services,
+      Optional<String> rejection,
+      boolean awaitsRegistry,
+      Duration now) {
     List<Problem> reverted = problems(services, State.ROLLED_BACK, Cause.UPDATE_FAILED);
     List<Problem> problems =
         rejection
@@ -135,10 +141,11 @@ final class DeploymentMonitor {
     if (!reverted.isEmpty()) {
       // A busy swarm reports the reason later than the rollback.
       boolean hasReason =
-          services.stream()
-              .filter(found -> found.state() == State.ROLLED_BACK)
-              .map(StackList.Service::note)
-              .noneMatch(note -> note.isEmpty() || note.endsWith(ServiceStatus.UNKNOWN_PULL_CAUSE));
+          !awaitsRegistry
+              && services.stream()
+                  .filter(found -> found.state() == State.ROLLED_BACK)
+                  .map(StackList.Service::note)
+                  .noneMatch(String::isEmpty);
       return Optional.of(failure(reverted))
           .filter(_ -> failing.hasRun(timing.failureTimeout(), now) || hasReason);
     }

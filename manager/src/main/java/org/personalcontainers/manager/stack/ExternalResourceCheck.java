@@ -59,7 +59,8 @@ public record ExternalResourceCheck(ApiContext context) {
     }
     if (!problems.isEmpty()) {
       problems.sort(Comparator.comparingInt(FileProblem::line));
-      throw ApiException.invalidStack(problems.stream().map(FileProblem::toString).toList(), "")
+      throw ApiException.invalidStack(
+              problems.stream().map(FileProblem::withRemedyLine).toList(), "")
           .at(problems);
     }
     return warnings;

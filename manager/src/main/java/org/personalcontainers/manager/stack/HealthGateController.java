@@ -22,6 +22,7 @@ import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.cluster.ApiContext;
@@ -162,13 +163,16 @@ public final class HealthGateController {
     List<Deployment> watched = watched(pass.get());
     monitors.keySet().retainAll(watched);
     for (Deployment deployment : watched) {
-      List<StackList.Service> services =
-          StackView.services(
-              deployment.desired(), Optional.ofNullable(observed.get().get(deployment.stack())));
+      Optional<StackStatus> status = Optional.ofNullable(observed.get().get(deployment.stack()));
+      List<StackList.Service> services = StackView.services(deployment.desired(), status);
+      boolean awaitsRegistry =
+          status.stream()
+              .flatMap(stack -> stack.services().values().stream())
+              .anyMatch(service -> service.hasError(TaskError.Cause.PULL_FAILED_UNEXPLAINED));
       Optional<DeploymentMonitor.Verdict> verdict =
           monitors
               .computeIfAbsent(deployment, _ -> monitor(deployment, pass.get().input()))
-              .evaluate(services, rejection(deployment), now);
+              .evaluate(services, rejection(deployment), awaitsRegistry, now);
       if (verdict.isPresent()) {
         monitors.remove(deployment);
         new HealthVerdictWriter(context, deployment.stack(), deployment.desired())

@@ -36,11 +36,14 @@ public record ServiceOverrider(ApiContext context, StackName name) {
    * @throws ApiException if the stack is stopped, or the stack or a service does not exist
    */
   public DeployStackResult apply(
-      Map<ServiceName, ServiceOverride> changes, String cause, RequestContext request)
+      Map<ServiceName, ServiceOverride> changes,
+      StackRevision.CauseKind kind,
+      String cause,
+      RequestContext request)
       throws InterruptedException {
     StackRevision next = next(request);
     changes.keySet().forEach(service -> resolve(next, service));
-    StackRevision revision = next.withOverrides(changes).withCause(cause);
+    StackRevision revision = next.withOverrides(changes).withCause(kind, cause);
     // Rejects an invalid image reference.
     revision.renderedServices();
     return submit(revision, List.of(), request);

@@ -68,9 +68,17 @@ public record StackRevision(
     Optional<Integer> rollbackPosition,
     Optional<String> rollbackReason,
     @StoredDefault("\"deploy\"") String cause,
+    @StoredDefault("\"other\"") CauseKind causeKind,
     Optional<Overridden> overridden) {
   static final String KIND = "stack";
   private static final JsonCodec<StackRevision> CODEC = JsonCodec.stored(StackRevision.class);
+
+  /** The causes that automatic image updates depend on. */
+  public enum CauseKind {
+    IMAGE_UPDATE,
+    ROLLBACK,
+    OTHER
+  }
 
   public StackRevision {
     services = SortedCopies.copy(services);
@@ -103,6 +111,7 @@ public record StackRevision(
         Optional.empty(),
         Optional.empty(),
         "deploy",
+        CauseKind.OTHER,
         Optional.empty());
   }
 
@@ -159,6 +168,7 @@ public record StackRevision(
         rollbackPosition,
         rollbackReason,
         cause,
+        causeKind,
         plain ? Optional.empty() : Optional.of(new Overridden(original(), result.overrides())));
   }
 
@@ -200,6 +210,7 @@ public record StackRevision(
         Optional.empty(),
         Optional.empty(),
         newCause,
+        CauseKind.OTHER,
         overridden);
   }
 
@@ -331,10 +342,15 @@ public record StackRevision(
         Optional.of(position),
         Optional.empty(),
         cause,
+        causeKind,
         overridden);
   }
 
   public StackRevision withCause(String newCause) {
+    return withCause(CauseKind.OTHER, newCause);
+  }
+
+  public StackRevision withCause(CauseKind kind, String newCause) {
     return new StackRevision(
         number,
         at,
@@ -349,6 +365,7 @@ public record StackRevision(
         rollbackPosition,
         rollbackReason,
         newCause,
+        kind,
         overridden);
   }
 
@@ -368,6 +385,7 @@ public record StackRevision(
         rollbackPosition,
         Optional.of(reason),
         cause,
+        causeKind,
         overridden);
   }
 

@@ -93,7 +93,7 @@ public record StackStateLookup(ApiContext context, StackName name) {
         .flatMap(pass -> pass.input().observations().values().stream())
         .anyMatch(
             observed ->
-                observed instanceof Observation.Unreachable(_, Duration duration)
+                observed instanceof Observation.Unreachable(_, Duration duration, _)
                     && duration.compareTo(MAX_DEPLOY_TIME) < 0);
   }
 

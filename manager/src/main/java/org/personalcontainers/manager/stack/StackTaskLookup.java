@@ -7,6 +7,7 @@ import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.core.status.UnhealthyContainers;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
@@ -48,6 +49,11 @@ public record StackTaskLookup(ApiContext context) {
   /** Returns a function that adds the result of a failed health check to a task. */
   private static UnaryOperator<StackTasks.Task> healthErrors(PlanningInput input) {
     UnhealthyContainers unhealthy = new UnhealthyContainers(input.statuses().values());
-    return task -> task.containerId().flatMap(unhealthy::error).map(task::withError).orElse(task);
+    return task ->
+        task.containerId()
+            .flatMap(unhealthy::error)
+            .map(TaskError::message)
+            .map(task::withError)
+            .orElse(task);
   }
 }

@@ -204,7 +204,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         restored
             .revision()
             .redeployed(next, position, context.clock().instant(), apiRequest.actor())
-            .withCause("rollback to " + target.number()),
+            .withCause(StackRevision.CauseKind.ROLLBACK, "rollback to " + target.number()),
         restored.files(),
         warnings,
         apiRequest);

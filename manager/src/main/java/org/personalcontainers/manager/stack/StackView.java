@@ -27,6 +27,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 
@@ -353,7 +354,7 @@ public record StackView(
 
   private static StackList.Service toService(
       ServiceName name, ServiceStatus observed, State state) {
-    String note = state == State.RUNNING ? "" : observed.error().orElse("");
+    String note = state == State.RUNNING ? "" : observed.error().map(TaskError::message).orElse("");
     return new StackList.Service(
         name, observed.image(), observed.running(), observed.desired(), state, note);
   }

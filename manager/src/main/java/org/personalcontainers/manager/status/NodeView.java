@@ -130,7 +130,7 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
 
   private String note(NodeName node) {
     return switch (observation(node)) {
-      case Observation.Unreachable(String reason, var duration) -> reason;
+      case Observation.Unreachable(String reason, var duration, _) -> reason;
       case Observation.Reachable(NodeStatus status, var jobs) -> {
         StringJoiner notes = new StringJoiner("; ");
         addUnknown(notes, status);

@@ -28,6 +28,7 @@ import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -179,7 +180,10 @@ final class HttpAgentGatewayTest {
     startAgent(PI1, request -> ServerResponse.text(403, "permission denied"));
     observe(PI1);
     assertEquals(
-        new ObserveResult.Failure("the agent returned status 403: permission denied"), next());
+        new ObserveResult.Failure(
+            "the agent returned status 403: permission denied",
+            Optional.of(new Observation.IdentityProblem.ManagerRevoked())),
+        next());
     dispatch(HOSTS, 1_000);
     assertEquals(new StepResult.Retry("the agent returned status 403: permission denied"), next());
   }

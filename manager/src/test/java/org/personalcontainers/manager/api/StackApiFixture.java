@@ -41,6 +41,7 @@ import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.reconciler.CommitResult;
 import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
@@ -194,7 +195,7 @@ public final class StackApiFixture {
     return before.toBuilder()
         .content(content)
         .rollout(rollout)
-        .error(Optional.of("exit code 1"))
+        .error(Optional.of(TaskError.of("exit code 1")))
         .version(before.version() + 1)
         .build();
   }

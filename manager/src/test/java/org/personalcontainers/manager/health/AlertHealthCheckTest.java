@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +49,6 @@ class AlertHealthCheckTest {
 
   @Test
   void reportsMissingSecret() {
-    assertEquals(
-        "Deliveries to the heartbeat channel have failed: secret \"ping\" does not exist.",
-        withHeartbeat("secret:ping").findings().getFirst().message());
+    assertWording(withHeartbeat("secret:ping").findings().getFirst().message());
   }
 }

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -74,17 +75,13 @@ class CertificateHealthCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "25,INFO,expires on 2026-03-26",
-    "14,WARNING,expires on 2026-03-15",
-    "-1,WARNING,expired on 2026-02-28"
-  })
-  void failedRenewalBecomesWarningNearExpiry(int daysLeft, Severity severity, String expiry) {
+  @CsvSource({"25,INFO", "14,WARNING", "-1,WARNING"})
+  void failedRenewalBecomesWarningNearExpiry(int daysLeft, Severity severity) {
     storeCertificate(daysLeft);
     storeFailedOrder(NAME);
     Finding finding = only("CERTIFICATE_NOT_RENEWED certificate/" + NAME);
     assertEquals(severity, finding.severity());
-    assertTrue(finding.message().contains(expiry), finding.message());
+    assertWording(daysLeft + " days: " + finding.message());
   }
 
   @ParameterizedTest
@@ -113,8 +110,7 @@ class CertificateHealthCheckTest {
   void reportsInternalStackWithoutInternalEntryPoint() throws InterruptedException {
     fixture.deploy(
         "site", SITE + "        traefik.http.routers.site.entrypoints: internal\n", Map.of());
-    assertTrue(
-        only("INGRESS_MISMATCH stack/site").remedy().startsWith("Set ingress.internal.address"));
+    assertWording(only("INGRESS_MISMATCH stack/site").remedy());
   }
 
   @Test
@@ -132,6 +128,6 @@ class CertificateHealthCheckTest {
         inputs.summary());
     Finding finding = inputs.findings().getLast();
     assertEquals(Severity.WARNING, finding.severity());
-    assertTrue(finding.message().endsWith("may still be public."), finding.message());
+    assertWording(finding.message());
   }
 }

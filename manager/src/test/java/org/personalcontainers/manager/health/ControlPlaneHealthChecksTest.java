@@ -2,17 +2,18 @@ package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 import static org.personalcontainers.manager.health.HealthInputs.PI1;
 import static org.personalcontainers.manager.health.HealthInputs.PI2;
 import static org.personalcontainers.manager.health.HealthInputs.PI3;
+import static org.personalcontainers.manager.store.Eventually.eventually;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,10 +30,10 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.agents.AgentConnector;
+import org.personalcontainers.manager.agents.ReadOnlyObserver;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
-import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -62,9 +63,7 @@ class ControlPlaneHealthChecksTest {
     Finding finding = onlyFinding("QUORUM_LOST cluster");
 
     assertEquals(Severity.CRITICAL, finding.severity());
-    assertEquals(
-        "The manager on pi1 has lost quorum: 2 of 3 managers are needed. It cannot reach the managers on pi2, pi3. It accepts no changes. The shared volume \"docker\" at /opt/docker is unavailable on pi1.",
-        finding.message());
+    assertWording(finding.message());
   }
 
   private static NodeStatus disconnectMounts(NodeStatus status) {
@@ -90,33 +89,28 @@ class ControlPlaneHealthChecksTest {
   void describesElectionIfMajorityIsRunning() {
     inputs.unreachable(PI3).manager(PI2, following(Optional.empty())).withoutLeader();
 
-    assertEquals(
-        "The manager on pi1 has no leader, although 2 of 3 managers are running. It cannot reach the manager on pi3.",
-        onlyFinding("QUORUM_LOST cluster").message());
+    assertWording(onlyFinding("QUORUM_LOST cluster").message());
   }
 
   @Test
   void managerThatIsCutOffDoesNotReportLeaderAsDead() {
     inputs.unreachable(PI3).manager(PI2, following(Optional.of(PI3))).withoutLeader();
 
-    assertTrue(onlyFinding("MANAGER_UNREACHABLE node/pi1").message().contains("leader on pi3"));
+    assertWording(onlyFinding("MANAGER_UNREACHABLE node/pi1").message());
   }
 
   @Test
   void reportsStoppedManagerOnRunningNode() {
     inputs.managerUnreachable(PI2);
 
-    assertEquals(
-        "The manager on pi2 is unreachable.",
-        onlyFinding("MANAGER_UNREACHABLE node/pi2").message());
+    assertWording(onlyFinding("MANAGER_UNREACHABLE node/pi2").message());
   }
 
   @Test
   void reportsManagerThatIsNotYetAMember() {
     inputs.cluster().setRaftMembers(PI1, PI3);
 
-    assertTrue(
-        onlyFinding("MANAGER_UNREACHABLE node/pi2").message().contains("does not have a copy"));
+    assertWording(onlyFinding("MANAGER_UNREACHABLE node/pi2").message());
   }
 
   @Test
@@ -134,7 +128,7 @@ class ControlPlaneHealthChecksTest {
 
     Finding finding = onlyFinding("MIXED_VERSIONS cluster");
     assertEquals(Severity.INFO, finding.severity());
-    assertTrue(finding.message().contains("1.1.0 (pi2 manager)"), finding.message());
+    assertWording(finding.message());
 
     inputs.open(finding.withSince(HealthInputs.NOW.minus(Duration.ofHours(25))));
     assertEquals(Severity.WARNING, onlyFinding("MIXED_VERSIONS cluster").severity());
@@ -142,7 +136,7 @@ class ControlPlaneHealthChecksTest {
 
   /** Uses the error of a real connection, because the check recognizes its text. */
   @Test
-  void reportsAgentWithoutCertificate() throws IOException {
+  void reportsAgentWithoutCertificate() throws Exception {
     TlsIdentity fresh = TlsIdentity.selfSigned("pi2");
     try (BoundedHttpServer agent =
         BoundedHttpServer.tls(
@@ -153,17 +147,17 @@ class ControlPlaneHealthChecksTest {
       AgentConnector connector =
           AgentConnector.overTls(
               () -> ClusterTls.of(TlsIdentity.selfSigned("pi1")), _ -> agent.address());
-      try (BoundedHttpClient client =
-          connector.connect(NodeSpec.of(PI2, new IpAddress("127.0.0.1")))) {
-        IOException error =
-            assertThrows(IOException.class, () -> client.peer(Duration.ofSeconds(30)));
-        inputs
-            .unreachable(PI2)
-            .cluster()
-            .observe(
-                PI2,
-                new Observation.Unreachable(String.valueOf(error.getMessage()), Duration.ZERO));
-      }
+      ReadOnlyObserver observer = new ReadOnlyObserver(connector, System::nanoTime);
+      List<NodeSpec> nodes = List.of(NodeSpec.of(PI2, new IpAddress("127.0.0.1")));
+      inputs.unreachable(PI2);
+      eventually(
+          "the handshake",
+          () -> {
+            Observation observed = Objects.requireNonNull(observer.observe(nodes).get(PI2));
+            inputs.cluster().observe(PI2, observed);
+            return observed instanceof Observation.Unreachable(_, _, var identity)
+                && identity.isPresent();
+          });
     }
     inputs
         .cluster()
@@ -188,7 +182,9 @@ class ControlPlaneHealthChecksTest {
         .observe(
             HealthInputs.PI1,
             new Observation.Unreachable(
-                "found an unauthenticated peer with key ab12", Duration.ZERO));
+                "",
+                Duration.ZERO,
+                Optional.of(new Observation.IdentityProblem.UnknownKey("ab12"))));
     single
         .cluster()
         .write(
@@ -200,6 +196,6 @@ class ControlPlaneHealthChecksTest {
 
     String remedy = single.findings().getFirst().remedy();
 
-    assertTrue(remedy.startsWith("It is the only manager, so do not delete"), remedy);
+    assertWording(remedy);
   }
 }

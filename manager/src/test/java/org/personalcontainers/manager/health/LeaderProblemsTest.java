@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.IpAddress;
@@ -68,14 +70,13 @@ class LeaderProblemsTest {
 
   @Test
   void stuckStepIsFindingThatRequiresManualAction() {
-    inputs.cluster().markStuck(OTHER, new StepResult.Blocked("a; b", "X"));
+    inputs.cluster().markStuck(OTHER, new StepResult.Blocked("a; after-semicolon", "X"));
     assertEquals(ClusterStatus.State.MANUAL_ACTION_REQUIRED, inputs.build().status().state());
     assertEquals(List.of(), inputs.build().status().waiting());
     assertEquals(List.of("MANUAL_ACTION_REQUIRED node/pi1"), inputs.summary());
-    assertEquals(
-        "X",
-        inputs.findings().getFirst().remedy(),
-        "a semicolon in the problem does not start the remedy");
+    Finding finding = inputs.findings().getFirst();
+    assertTrue(finding.message().contains("after-semicolon"), finding.message());
+    assertFalse(finding.remedy().contains("after-semicolon"), finding.remedy());
   }
 
   @Test

@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 import static org.personalcontainers.manager.health.HealthInputs.NOW;
 import static org.personalcontainers.manager.health.HealthInputs.PI1;
 import static org.personalcontainers.manager.health.HealthInputs.PI2;
@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.health.MachineHealth.Disk;
 import org.personalcontainers.core.health.MachineHealth.Inodes;
@@ -112,12 +113,8 @@ class MachineHealthChecksTest {
     setDisks(PI2, systemDisk(ext4(5000)), brickDisk(ext4(16)));
     Finding finding = only("DISK_FULL node/pi2");
     assertEquals(Severity.WARNING, finding.severity());
-    assertEquals(
-        "The brick disk of pi2 (/gluster) is full (0.0 MiB of 10.00 GiB available). It holds a"
-            + " brick of volume \"docker\". New data of volume \"docker\" is stored only on the"
-            + " other bricks.",
-        finding.message());
-    assertTrue(finding.remedy().startsWith("Delete files from /opt/docker, never from the brick."));
+    assertWording(finding.message());
+    assertWording(finding.remedy());
   }
 
   @Test
@@ -128,19 +125,15 @@ class MachineHealthChecksTest {
     assertEquals(List.of("DISK_FULL node/pi2", "DISK_FULL node/pi3"), inputs.summary());
     Finding finding = inputs.findings().getFirst();
     assertEquals(Severity.CRITICAL, finding.severity());
-    assertTrue(finding.message().endsWith("Writes to volume \"docker\" fail."));
+    assertWording(finding.message());
   }
 
   @Test
   void fullSystemDiskStopsDockerOnlyWhenReservedBlocksAreUsed() {
     setDisks(PI2, systemDisk(ext4(400)));
-    assertEquals(
-        "The system disk of pi2 (/) is full (0.0 MiB of 10.00 GiB available). It holds the"
-            + " cluster's state and Docker's data. Only root can still write, to the last 400.0"
-            + " MiB. The manager on pi2 cannot save changes.",
-        only("DISK_FULL node/pi2").message());
+    assertWording(only("DISK_FULL node/pi2").message());
     setDisks(PI2, systemDisk(ext4(16)));
-    assertTrue(only("DISK_FULL node/pi2").message().contains("Docker cannot pull images"));
+    assertWording(only("DISK_FULL node/pi2").message());
   }
 
   @Test
@@ -149,9 +142,8 @@ class MachineHealthChecksTest {
     setDisks(HealthInputs.PI1, systemDisk(ext4(400)));
     Finding finding = inputs.findings().getFirst();
     assertEquals("QUORUM_LOST cluster", inputs.summary().getFirst());
-    assertTrue(
-        finding.message().endsWith("because the system disk is full on pi1."), finding.message());
-    assertTrue(finding.remedy().startsWith("Free space on pi1."), finding.remedy());
+    assertWording(finding.message());
+    assertWording(finding.remedy());
   }
 
   @Test
@@ -160,7 +152,7 @@ class MachineHealthChecksTest {
     assertEquals(List.of(), inputs.summary());
     setDisks(PI2, brickDisk(ext4(1500)));
     Finding finding = only("DISK_FILLING node/pi2");
-    assertTrue(finding.message().contains("is 90% used (972.0 MiB of 10.00 GiB available)"));
+    assertWording(finding.message());
     inputs.open(finding);
     setDisks(PI2, brickDisk(ext4(1600)));
     only("DISK_FILLING node/pi2");
@@ -179,7 +171,7 @@ class MachineHealthChecksTest {
   void reportsLowInodesOnDiskWithFreeSpace() {
     Optional<Inodes> inodes = Optional.of(new Inodes(1000, 80));
     setDisks(PI2, new Disk("/", true, true, DOCKER, false, ext4(5000), inodes));
-    assertTrue(only("INODES_LOW node/pi2").message().contains("has 80 of 1000 inodes free"));
+    assertWording(only("INODES_LOW node/pi2").message());
   }
 
   @Test
@@ -198,10 +190,7 @@ class MachineHealthChecksTest {
   void oomKillNamesVictimAndCause() {
     setMemory(
         ENOUGH_MEMORY, Optional.of(new OomKills(2, Optional.of(new OomVictim("mysqld", true)))));
-    assertEquals(
-        "The kernel's OOM killer ended 2 processes on pi2. The last one was \"mysqld\", because"
-            + " its container or unit reached its memory limit.",
-        only("OOM_KILL node/pi2").message());
+    assertWording(only("OOM_KILL node/pi2").message());
   }
 
   @Test
@@ -219,7 +208,7 @@ class MachineHealthChecksTest {
     setClock(PI2, 40);
     setClock(PI3, 41);
     String message = only("CLOCK_SKEW node/pi1").message();
-    assertTrue(message.startsWith("The clock of pi1 is 40 seconds behind pi2, pi3."), message);
+    assertWording(message);
   }
 
   @Test
@@ -247,12 +236,14 @@ class MachineHealthChecksTest {
     setHost(PI2, MemoryLimits.IGNORED, ClockSync.UNSYNCHRONIZED, List.of(), "192.168.1.12");
     assertEquals(
         List.of(
-            "INFO Memory limits of containers are not enforced on pi1, pi2",
-            "INFO The clock is not synchronized on pi2",
-            "INFO All name servers of pi2 are inside this cluster"),
-        inputs.findings().stream()
-            .map(finding -> finding.severity() + " " + finding.message().split("\\.", 2)[0])
-            .toList());
+            FindingCode.MEMORY_LIMITS_IGNORED,
+            FindingCode.CLOCK_NOT_SYNCHRONIZED,
+            FindingCode.DNS_DEPENDS_ON_CLUSTER),
+        inputs.findings().stream().map(Finding::code).toList());
+    for (Finding finding : inputs.findings()) {
+      assertEquals(Severity.INFO, finding.severity());
+      assertWording(finding.message());
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.personalcontainers.core.health.ClusterPort.AGENT;
 import static org.personalcontainers.core.health.ClusterPort.VXLAN;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 import static org.personalcontainers.manager.health.HealthInputs.PI1;
 import static org.personalcontainers.manager.health.HealthInputs.PI2;
 import static org.personalcontainers.manager.health.HealthInputs.PI3;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.ClusterPort;
+import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NetworkHealth.Peer;
 import org.personalcontainers.core.health.NetworkHealth.Reachability;
@@ -31,23 +33,15 @@ class NetworkHealthCheckTest {
     inputs.network(PI1, peers(reaches(PI2, VXLAN, ClusterPort.tcp(24050))));
     inputs.network(PI3, peers(reaches(PI2, VXLAN)));
 
-    assertFinding(
-        "PORT_BLOCKED node/pi2",
-        "TCP port 24050 (GlusterFS brick) is blocked on pi2: pi1 cannot reach it. UDP port 4789"
-            + " (overlay network traffic) is blocked on pi2: pi1 and pi3 cannot reach it.");
-    assertEquals(
-        "Allow TCP ports 24009-24135, UDP port 4789 between all nodes. Check any router or cloud"
-            + " firewall, and run on pi2: sudo nft list ruleset",
-        inputs.findings().getFirst().remedy());
+    assertWording(onlyFinding("PORT_BLOCKED node/pi2").message());
+    assertWording(inputs.findings().getFirst().remedy());
   }
 
   @Test
   void attributesAnOutgoingBlockToTheSender() {
     inputs.network(PI2, peers(reaches(PI1, VXLAN), reaches(PI3, VXLAN)));
 
-    assertFinding(
-        "PORT_BLOCKED node/pi2",
-        "UDP port 4789 (overlay network traffic) is blocked from pi2 to pi1 and pi3.");
+    assertWording(onlyFinding("PORT_BLOCKED node/pi2").message());
   }
 
   @Test
@@ -56,9 +50,7 @@ class NetworkHealthCheckTest {
     inputs.network(PI2, peers(reaches(PI1, VXLAN), reaches(PI3, VXLAN)));
     inputs.network(PI3, peers(reaches(PI1, VXLAN), reaches(PI2, VXLAN)));
 
-    assertFinding(
-        "PORT_BLOCKED cluster",
-        "UDP port 4789 (overlay network traffic) is blocked on pi1, pi2 and pi3.");
+    assertWording(onlyFinding("PORT_BLOCKED cluster").message());
   }
 
   @Test
@@ -104,10 +96,7 @@ class NetworkHealthCheckTest {
     inputs.network(PI2, peers(fails(PI3, Reachability.INBOUND_ONLY)));
     inputs.network(PI3, peers(fails(PI2, Reachability.UNREACHABLE)));
 
-    assertFinding(
-        "NETWORK_PARTITION node/pi3",
-        "Connections between pi3 and pi2 fail on all ports, although the nodes are running."
-            + " Packets from pi2 to pi3 are lost; the other direction works.");
+    assertWording(onlyFinding("NETWORK_PARTITION node/pi3").message());
   }
 
   @Test
@@ -143,9 +132,9 @@ class NetworkHealthCheckTest {
     assertEquals(Severity.INFO, inputs.findings().getFirst().severity());
   }
 
-  private void assertFinding(String summary, String message) {
+  private Finding onlyFinding(String summary) {
     assertEquals(List.of(summary), inputs.summary());
-    assertEquals(message, inputs.findings().getFirst().message());
+    return inputs.findings().getFirst();
   }
 
   private static NetworkHealth peers(Peer... peers) {

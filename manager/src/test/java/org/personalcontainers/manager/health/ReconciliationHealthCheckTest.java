@@ -3,6 +3,7 @@ package org.personalcontainers.manager.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 import static org.personalcontainers.manager.health.HealthInputs.PI2;
 import static org.personalcontainers.manager.health.HealthInputs.PI3;
 
@@ -17,7 +18,6 @@ import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.NodeHealth;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.preview.HealFixtures;
 
@@ -26,7 +26,7 @@ class ReconciliationHealthCheckTest {
   void reportsUnresponsiveGlusterd() {
     Finding finding = HealthInputs.of("glusterd-unresponsive").findings().getFirst();
     assertEquals(FindingCode.RECONCILIATION_BLOCKED, finding.code());
-    assertEquals("Gluster pool on pi2: unknown: glusterd is not responding.", finding.message());
+    assertWording(finding.message());
   }
 
   @Test
@@ -34,15 +34,15 @@ class ReconciliationHealthCheckTest {
     assertTrue(
         HealthInputs.of("peers-reject-each-other").findings().stream()
             .filter(finding -> finding.code() == FindingCode.APPROVAL_REQUIRED)
-            .anyMatch(finding -> finding.remedy().matches(".*run: pcctl cluster approve \\w+")));
+            .anyMatch(finding -> finding.remedy().matches(".*pcctl cluster approve \\w+.*")));
   }
 
   @Test
   void splitsManualActionIntoMessageAndRemedy() {
     Finding finding = HealthInputs.of("stack-in-spec-not-deployed").findings().getLast();
     assertEquals("stack/core", finding.subject().toString());
-    assertEquals("Stack core: the stack is in cluster.yml but is not deployed.", finding.message());
-    assertEquals("Run: pcctl stack deploy core", finding.remedy());
+    assertWording(finding.message());
+    assertWording(finding.remedy());
   }
 
   @Test
@@ -53,8 +53,8 @@ class ReconciliationHealthCheckTest {
   }
 
   @Test
-  void ignoresPendingHeals() {
-    assertEquals(List.of(), HealthInputs.of("files-to-heal").summary());
+  void reportsPendingHealsAsAdvice() {
+    assertEquals(List.of("HEAL_PENDING volume/docker"), HealthInputs.of("files-to-heal").summary());
   }
 
   /** Counting thousands of files takes minutes. Any brick may be missing files meanwhile. */
@@ -67,7 +67,7 @@ class ReconciliationHealthCheckTest {
                 status ->
                     status.withVolumes(
                         status.volumes().map(all -> HealFixtures.withPendingHeals(unknown, all))));
-    assertEquals(List.of("HEALTH_UNKNOWN volume/docker"), inputs.summary());
+    assertEquals(List.of("HEAL_PENDING volume/docker"), inputs.summary());
     assertEquals(HealthState.HEALTHY, HealthState.of(inputs.findings()));
   }
 
@@ -105,11 +105,7 @@ class ReconciliationHealthCheckTest {
         ClusterStatus.State state = input.status().state();
         List<Finding> findings = HealthChecks.evaluate(input);
         assertTrue(
-            findings.stream()
-                .noneMatch(
-                    found ->
-                        found.code() == FindingCode.HEALTH_UNKNOWN
-                            && found.severity() != Severity.INFO),
+            findings.stream().noneMatch(found -> found.code() == FindingCode.HEALTH_UNKNOWN),
             () -> folder + ": " + findings);
         if (state != ClusterStatus.State.CONVERGED && state != ClusterStatus.State.RECONCILING) {
           assertNotEquals(HealthState.HEALTHY, HealthState.of(findings), folder::toString);
@@ -136,8 +132,6 @@ class ReconciliationHealthCheckTest {
             old.time(), old.version(), Fact.unknown("it hangs"), old.network(), old.storage()));
 
     assertEquals(List.of("HEALTH_UNKNOWN node/pi2", "HEALTH_UNKNOWN node/pi3"), inputs.summary());
-    assertEquals(
-        "The agent on pi2 cannot check its bricks: a brick disk does not respond.",
-        inputs.findings().getFirst().message());
+    assertWording(inputs.findings().getFirst().message());
   }
 }

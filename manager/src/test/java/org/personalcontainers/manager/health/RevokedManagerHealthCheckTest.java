@@ -2,9 +2,12 @@ package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 
+import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.node.Observation;
 
 class RevokedManagerHealthCheckTest {
   @Test
@@ -14,9 +17,16 @@ class RevokedManagerHealthCheckTest {
             .withoutLeader()
             .unreachable(HealthInputs.PI2)
             .unreachable(HealthInputs.PI3);
-    assertTrue(inputs.findings().getFirst().remedy().endsWith("pcctl cluster recover"));
+    assertWording(inputs.findings().getFirst().remedy());
 
-    inputs.unreachable(HealthInputs.PI2, "the agent returned status 403: permission denied");
+    inputs
+        .cluster()
+        .observe(
+            HealthInputs.PI2,
+            new Observation.Unreachable(
+                "denied",
+                Duration.ZERO,
+                Optional.of(new Observation.IdentityProblem.ManagerRevoked())));
 
     assertEquals("MANAGER_REVOKED cluster", inputs.summary().getFirst());
     assertFalse(inputs.summary().contains("QUORUM_LOST cluster"));

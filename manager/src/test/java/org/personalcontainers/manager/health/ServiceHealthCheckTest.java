@@ -1,7 +1,9 @@
 package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,18 +12,26 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Exit;
+import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.api.StackApiFixture;
 import org.personalcontainers.manager.stack.HealthGateController;
 
 /** Deploys a stack through the API and the health gate, and then reports faults of its service. */
 class ServiceHealthCheckTest {
   private static final String FILE = "services: {web: {image: 'shop:%d'}}\n";
-  private static final Optional<String> CRASH = Optional.of("exited with code 3 (on pi2)");
+  private static final Optional<TaskError> CRASH =
+      Optional.of(
+          new TaskError(
+              TaskError.Cause.OTHER, "exited with code 3 (on pi2)", Optional.of(HealthInputs.PI2)));
   private static final Optional<Exit> LOOP = Optional.of(new Exit(Optional.of("c1"), true));
 
   private final StackApiFixture fixture = new StackApiFixture();
@@ -56,11 +66,9 @@ class ServiceHealthCheckTest {
 
   @Test
   void reportsMissingReplicasWithTheirError() {
-    observe(web -> web.desired(3).running(2).error(Optional.of("no suitable node")));
+    observe(web -> web.desired(3).running(2).error(Optional.of(TaskError.of("no suitable node"))));
     Finding finding = only("SERVICE_DEGRADED service/shop_web");
-    assertEquals(
-        "Service shop_web has 2 of 3 tasks running. Last error: no suitable node.",
-        finding.message());
+    assertWording(finding.message());
   }
 
   @Test
@@ -106,10 +114,14 @@ class ServiceHealthCheckTest {
 
   @Test
   void reportsFailedHealthCheckInsteadOfExitCodeZero() {
-    observe(web -> web.running(0).error(Optional.of("exited with code 0 (on pi2)")).lastExit(LOOP));
+    observe(
+        web ->
+            web.running(0)
+                .error(Optional.of(TaskError.of("exited with code 0 (on pi2)")))
+                .lastExit(LOOP));
     reportUnhealthyContainer();
     String message = only("SERVICE_UNHEALTHY service/shop_web").message();
-    assertTrue(message.endsWith("Last error: health check failed (on pi2)."), message);
+    assertWording(message);
   }
 
   /** With the restart condition on-failure, swarm does not restart such a container. */
@@ -130,13 +142,45 @@ class ServiceHealthCheckTest {
 
   @Test
   void mentionsPinnedServiceInTheFindingOfItsNode() {
-    String error =
-        "no suitable node (scheduling constraints not satisfied on 2 nodes; 1 node not available for new tasks): node.hostname == pi3";
-    observe(web -> web.running(0).error(Optional.of(error)));
+    pinToPi3();
     inputs.unreachable(HealthInputs.PI3);
-    String message = only("NODE_UNREACHABLE node/pi3").message();
-    assertTrue(
-        message.endsWith("Service shop_web is down because no other node can run it."), message);
+    Finding finding = only("NODE_UNREACHABLE node/pi3");
+    assertEquals(
+        List.of(EventSubject.Kind.SERVICE.named("shop_web"), EventSubject.Kind.STACK.named("shop")),
+        finding.affected());
+    assertTrue(finding.message().contains("/srv/data"), finding.message());
+  }
+
+  @Test
+  void explainsPinnedServiceOnDrainedNodeWithoutSchedulerText() {
+    pinToPi3();
+    SwarmNode member = inputs.build().cluster().member(HealthInputs.PI3).orElseThrow();
+    SwarmNode drained =
+        new SwarmNode(
+            member.id(),
+            member.hostname(),
+            member.address(),
+            member.role(),
+            Availability.DRAIN,
+            member.labels(),
+            member.state(),
+            member.version());
+    inputs.statuses(
+        status -> status.withCluster(status.cluster().map(swarm -> swarm.withNode(drained))));
+    Finding finding = inputs.findings().getFirst();
+    assertTrue(finding.concerns(EventSubject.Kind.STACK.named("shop")));
+    assertTrue(finding.message().contains("/srv/data"), finding.message());
+    assertFalse(finding.message().contains("scheduler-text"), finding.message());
+    assertTrue(finding.remedy().contains("pcctl node activate pi3"), finding.remedy());
+  }
+
+  private void pinToPi3() {
+    TaskError error =
+        new TaskError(
+            TaskError.Cause.NODE_UNAVAILABLE, "scheduler-text", Optional.of(HealthInputs.PI3));
+    observe(
+        web ->
+            web.running(0).error(Optional.of(error)).pinnedTo(List.of(new HostPath("/srv/data"))));
   }
 
   @Test
@@ -155,10 +199,8 @@ class ServiceHealthCheckTest {
     fixture.observePause("shop");
     observe(web -> web.running(0).error(CRASH).lastExit(LOOP));
     Finding finding = only("DEPLOYMENT_FAILED stack/shop");
-    assertEquals(
-        "The last deployment of stack shop failed: web: swarm paused the update: exited with code 3 (on pi2).",
-        finding.message());
-    assertTrue(finding.remedy().endsWith("pcctl stack rollback shop"), finding.remedy());
+    assertWording(finding.message());
+    assertWording(finding.remedy());
   }
 
   @Test
@@ -167,7 +209,7 @@ class ServiceHealthCheckTest {
     advance(10);
     Finding finding = only("DEPLOYMENT_ROLLED_BACK stack/shop");
     assertEquals(Severity.INFO, finding.severity());
-    assertTrue(finding.remedy().endsWith("pcctl stack rollback shop"), finding.remedy());
+    assertWording(finding.remedy());
 
     fixture.perform("shop", "rollback");
     advance(6);

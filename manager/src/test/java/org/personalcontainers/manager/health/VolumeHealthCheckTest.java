@@ -2,6 +2,7 @@ package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 import static org.personalcontainers.manager.health.HealthInputs.PI1;
 import static org.personalcontainers.manager.health.HealthInputs.PI2;
 import static org.personalcontainers.manager.health.HealthInputs.PI3;
@@ -63,19 +64,19 @@ class VolumeHealthCheckTest {
 
   @ParameterizedTest
   @CsvSource({
-    "brick-process-killed, VOLUME_DEGRADED, WARNING, 2 of its 3 bricks are online",
-    "self-heal-daemon-killed, VOLUME_DEGRADED, WARNING, self-heal daemon is not running",
-    "mount-dead, VOLUME_UNAVAILABLE, WARNING, has exited",
-    "mount-disconnected, VOLUME_UNAVAILABLE, WARNING, returns errors",
-    "two-bricks-lost, VOLUME_UNAVAILABLE, CRITICAL, 2 of its 3 bricks are offline",
-    "volume-stopped-with-stale-brick, VOLUME_UNAVAILABLE, CRITICAL, is stopped",
-    "local-driver-after-growth, VOLUME_NOT_REPLICATED, INFO, has 3 nodes"
+    "brick-process-killed, VOLUME_DEGRADED, WARNING",
+    "self-heal-daemon-killed, VOLUME_DEGRADED, WARNING",
+    "mount-dead, VOLUME_UNAVAILABLE, WARNING",
+    "mount-disconnected, VOLUME_UNAVAILABLE, WARNING",
+    "two-bricks-lost, VOLUME_UNAVAILABLE, CRITICAL",
+    "volume-stopped-with-stale-brick, VOLUME_UNAVAILABLE, CRITICAL",
+    "local-driver-after-growth, VOLUME_NOT_REPLICATED, INFO"
   })
-  void reportsObservedProblem(String folder, FindingCode code, String severity, String phrase) {
+  void reportsObservedProblem(String folder, FindingCode code, String severity) {
     Finding finding = HealthInputs.of(folder).findings().getFirst();
     assertEquals(code, finding.code(), finding.message());
     assertEquals(severity, finding.severity().name());
-    assertTrue(finding.message().contains(phrase), finding.message());
+    assertWording(folder + ": " + finding.message());
   }
 
   @Test
@@ -99,9 +100,7 @@ class VolumeHealthCheckTest {
   void backlogIsStalledOnlyIfNoBrickMakesProgress() {
     HealthInputs inputs = HealthInputs.of("files-to-heal").storage(PI1, backlog(118, 300));
     only(FindingCode.HEAL_STALLED, inputs);
-    assertEquals(
-        "Volume \"docker\" is degraded: 118 files are pending heal.",
-        only(FindingCode.VOLUME_DEGRADED, inputs.storage(PI2, backlog(5, 12))).message());
+    assertWording(only(FindingCode.VOLUME_DEGRADED, inputs.storage(PI2, backlog(5, 12))).message());
   }
 
   @Test
@@ -122,9 +121,7 @@ class VolumeHealthCheckTest {
         HealthInputs.of("files-to-heal")
             .storage(PI2, brick(false, Optional.empty(), new HealBacklog(5, 900), files));
     String message = only(FindingCode.VOLUME_SPLIT_BRAIN, inputs).message();
-    assertTrue(
-        message.contains("5 files in split-brain: \"/a\", \"/b?[2J\", \"/c\" and 2 more."),
-        message);
+    assertWording(message);
   }
 
   @Test
@@ -134,7 +131,7 @@ class VolumeHealthCheckTest {
             .storage(PI1, backlog(4, 900))
             .storage(PI2, brick(true, Optional.empty(), HealBacklog.NONE, SplitBrain.NONE));
     String remedy = only(FindingCode.BRICK_EMPTIED, inputs).remedy();
-    assertTrue(remedy.endsWith("pcctl cluster approvals"), remedy);
+    assertWording(remedy);
     VolumeList.Volume volume =
         new VolumeView(inputs.build().cluster(), inputs.findings()).all().volumes().getFirst();
     assertEquals(List.of(FindingCode.BRICK_EMPTIED), volume.findings());
@@ -147,7 +144,7 @@ class VolumeHealthCheckTest {
   void reportsBrickThatLacksEntriesUnlessHealIsPending() {
     List<String> all = List.of("config", "media");
     String message = only(FindingCode.BRICK_EMPTIED, listings(all, List.of("config"), 0)).message();
-    assertTrue(message.contains("pi3:" + BRICK) && message.contains("lacks \"/media\""), message);
+    assertTrue(message.contains("pi3:" + BRICK) && message.contains("/media"), message);
     assertEquals(List.of(), listings(all, List.of("config"), 1).summary());
   }
 
@@ -180,8 +177,9 @@ class VolumeHealthCheckTest {
             open.severity(),
             open.subject(),
             open.since(),
-            open.message().replace("brick.1", "brick.10"),
-            open.remedy());
+            open.message(),
+            open.remedy(),
+            List.of(EventSubject.brick(HealthInputs.PI3, new HostPath(BRICK + "0"))));
     assertEquals(List.of(), listings(all, List.of(), 1).open(ofReplacedBrick).summary());
   }
 }

@@ -200,7 +200,7 @@ class BootstrapperTest {
         Bootstrapper.DryRunResult.Rejected.class, bootstrapper().dryRun(Optional.of(yaml)));
     assertEquals(
         List.of(
-            "cluster.yml:5:56: stacks.core.set.traefik_verison: unknown setting for stack core; did"
+            "cluster.yml:5:56: stacks.core.set.traefik_verison: unknown setting for stack core\ndid"
                 + " you mean \"traefik_version\"?"),
         assertRejected(bootstrap(Optional.of(yaml))).problems());
   }

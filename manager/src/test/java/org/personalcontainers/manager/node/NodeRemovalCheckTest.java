@@ -20,6 +20,7 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -81,12 +82,10 @@ class NodeRemovalCheckTest {
             ApplySpecResult.class,
             remove(two, RequestTarget.of("/v1/nodes/pi2").with("dry_run", "true")));
     assertEquals(
-        List.of(
-            "volume docker on pi2: the data in /opt/docker exists only on this node; copy it first"
-                + " if you need it"),
+        List.of(PlanSubject.Kind.VOLUME.named("docker")),
         dryRunResult.plan().waiting().stream()
             .filter(wait -> wait.kind() == PlanResponse.Kind.MANUAL_ACTION)
-            .map(PlanResponse.Wait::text)
+            .map(PlanResponse.Wait::subject)
             .toList());
   }
 

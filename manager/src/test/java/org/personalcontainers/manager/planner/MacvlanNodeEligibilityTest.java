@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.planner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 
 import java.util.List;
 import java.util.Map;
@@ -22,10 +23,6 @@ import org.personalcontainers.manager.preview.MachineFixtures;
 
 /** The network has the parent eth0 and does not exist yet. pi1 and pi2 are managers. */
 class MacvlanNodeEligibilityTest {
-  private static final String PROBLEM = ": parent interface eth0 does not exist or has no link";
-  private static final String REMEDY =
-      "set parent to another interface in cluster.yml if all nodes have that interface; otherwise"
-          + " rename the interface on this node to eth0\n";
 
   private final PlanningInput baseInput =
       ApiFixture.of("macvlan-parent-missing").cluster().lastPass().orElseThrow().input();
@@ -56,23 +53,7 @@ class MacvlanNodeEligibilityTest {
 
   @Test
   void managersGetRangesEvenIfNoneHasInterface() {
-    String warning =
-        PROBLEM
-            + ", so containers on this node cannot use the network; if this is not intended, "
-            + REMEDY;
-    assertEquals(
-        """
-        do    pi1: configure network lan-range with IP range 192.168.1.208/30
-        do    pi2: configure network lan-range with IP range 192.168.1.212/30
-        do    pi3: configure network lan-range with IP range 192.168.1.216/30
-        """
-            + "wait  network lan on pi1"
-            + warning
-            + "wait  network lan on pi2"
-            + warning
-            + "wait  network lan: waiting for the network's per-node configuration to be created on"
-            + " pi1\n",
-        plan("end0", "end0", "eth0"));
+    assertWording(plan("end0", "end0", "eth0"));
   }
 
   @Test
@@ -83,14 +64,6 @@ class MacvlanNodeEligibilityTest {
 
   @Test
   void requiresManualActionWhenNoNodeHasInterface() {
-    String action = PROBLEM + "; " + REMEDY;
-    assertEquals(
-        "wait  network lan on pi1"
-            + action
-            + "wait  network lan on pi2"
-            + action
-            + "wait  network lan on pi3"
-            + action,
-        plan("end0", "end0", "end0"));
+    assertWording(plan("end0", "end0", "end0"));
   }
 }

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.planner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.health.GoldenWording.assertWording;
 
 import java.util.Map;
 import java.util.Optional;
@@ -58,10 +59,7 @@ class MacvlanParentCheckTest {
   /** The address belongs to a Wi-Fi interface, which agents omit from the interface list. */
   @Test
   void doesNotSuggestWifiInterface() {
-    assertEquals(
-        "set parent to another interface in cluster.yml if all nodes have that interface; otherwise"
-            + " rename the interface on this node to eth0",
-        checkMissing("eth0", "lo").orElseThrow().remedy());
+    assertWording(checkMissing("eth0", "lo").orElseThrow().remedy());
   }
 
   @Test

@@ -30,6 +30,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
@@ -95,7 +96,9 @@ class HealthGateTest {
 
   private void crash(String service) {
     fixture.observeService(
-        "shop", service, status -> status.running(0).error(Optional.of("exited with code 3")));
+        "shop",
+        service,
+        status -> status.running(0).error(Optional.of(TaskError.of("exited with code 3"))));
   }
 
   private void recover(String service) {
@@ -443,7 +446,8 @@ class HealthGateTest {
     advance(5);
     assertGate(Status.PENDING, 2);
 
-    fixture.observeService("shop", "web", status -> status.error(Optional.of("reported late")));
+    fixture.observeService(
+        "shop", "web", status -> status.error(Optional.of(TaskError.of("reported late"))));
     advance(1);
     assertEquals(first.services(), fixture.desired("shop").services());
     assertState(State.STARTING);

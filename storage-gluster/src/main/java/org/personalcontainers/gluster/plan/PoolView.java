@@ -247,7 +247,7 @@ final class PoolView {
 
   private boolean justBecameUnreachable(NodeName node) {
     return input.observations().get(node)
-            instanceof Observation.Unreachable(var reason, Duration steadyFor)
+            instanceof Observation.Unreachable(var reason, Duration steadyFor, _)
         && steadyFor.compareTo(PEER_TIMEOUT) < 0;
   }
 

@@ -75,7 +75,8 @@ record HttpConnector(SocketAddress address, String endpoint, String host, Handsh
           if (!expected.matches(peer)) {
             throw new UnexpectedPeerException(
                 "unexpected peer at %s: expected %s, found %s"
-                    .formatted(endpoint, expected.describe(), peer.describe()));
+                    .formatted(endpoint, expected.describe(), peer.describe()),
+                peer);
           }
           return new ClientConnection(
               channel, socket, peer, Optional.of(ClusterTls.exporter(socket.getSession())));

@@ -21,10 +21,19 @@ public record FileProblem(
     return text.replaceAll("\\p{Cntrl}", " ");
   }
 
+  /** Returns the position and the message, and the remedy on a second line. */
+  public String withRemedyLine() {
+    return located() + "\n" + remedy;
+  }
+
   /** Uses the format of compiler errors, so that editors can jump to the position. */
   @Override
   public String toString() {
+    return located() + "; " + remedy;
+  }
+
+  private String located() {
     String keys = path.isRoot() ? "" : path + ": ";
-    return file + ":" + line + ":" + column + ": " + keys + message + "; " + remedy;
+    return file + ":" + line + ":" + column + ": " + keys + message;
   }
 }
