@@ -33,9 +33,7 @@ function SpecCard() {
   const spec = useQuery(() => data(api.GET("/v1/spec")), refresh.onEvent);
   return (
     <Card title={spec.value ? `Revision ${spec.value.revision}` : "Current revision"}>
-      <Loaded query={spec}>
-        {(value) => <SpecForm spec={value} />}
-      </Loaded>
+      <Loaded query={spec}>{(value) => <SpecForm spec={value} />}</Loaded>
     </Card>
   );
 }

@@ -99,15 +99,35 @@ const createToken = (): Action => ({
   fields: [
     { name: "name", label: "Name", hint: "It says what the token is for." },
     roleField(),
-    { name: "stacks", label: "Stacks", hint: "Limits a deployer token to these stacks. Separate them with spaces." },
+    {
+      name: "stacks",
+      label: "Stacks",
+      hint: "Limits a deployer token to these stacks. Separate them with spaces.",
+    },
     { name: "days", label: "Lifetime in days", type: "number", initial: "90", required: true },
   ],
   command: ({ name, role, stacks, days }) =>
-    pcctl("token create --user", user.value?.name, name && "--name", name, "--role", role,
-      ...words(stacks).flatMap((stack) => ["--stack", stack]), "--expires", `${days}d`),
+    pcctl(
+      "token create --user",
+      user.value?.name,
+      name && "--name",
+      name,
+      "--role",
+      role,
+      ...words(stacks).flatMap((stack) => ["--stack", stack]),
+      "--expires",
+      `${days}d`,
+    ),
   async run({ name, role, stacks, days }) {
     const { secret } = await data(
-      api.POST("/v1/tokens", { body: { name: name || undefined, role: role as Role, stacks: words(stacks), ttlSeconds: Number(days) * 86400 } }),
+      api.POST("/v1/tokens", {
+        body: {
+          name: name || undefined,
+          role: role as Role,
+          stacks: words(stacks),
+          ttlSeconds: Number(days) * 86400,
+        },
+      }),
     );
     return (
       <>

@@ -83,9 +83,12 @@ function actionsOf(stack: string) {
 
 const changeOwner = (stack: string, initial?: string): Action => ({
   title: `Change the owner of ${stack}`,
-  description: "A deployer can use only their own stacks. The owner gets the stack's data, passwords and secrets.",
+  description:
+    "A deployer can use only their own stacks. The owner gets the stack's data, passwords and secrets.",
   confirm: "Change",
-  fields: [{ name: "owner", label: "User", initial, hint: "Leave it empty to give the stack to the admins." }],
+  fields: [
+    { name: "owner", label: "User", initial, hint: "Leave it empty to give the stack to the admins." },
+  ],
   command: ({ owner }) => pcctl("stack owner", stack, owner || "--none"),
   run: ({ owner }) =>
     api
@@ -142,7 +145,12 @@ export function StackPage({ name, tab }: { name: string; tab?: string }) {
     <Page
       title={name}
       parent={["Stacks and apps", "/stacks"]}
-      badges={<><State value={stack.state} />{owner && <Tag>owner: {owner}</Tag>}</>}
+      badges={
+        <>
+          <State value={stack.state} />
+          {owner && <Tag>owner: {owner}</Tag>}
+        </>
+      }
       subtitle={<AppLinks urls={stack.urls} />}
       actions={<StackActions stack={stack} owner={owner} />}
     >

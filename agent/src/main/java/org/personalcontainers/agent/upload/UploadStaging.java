@@ -28,8 +28,8 @@ import org.personalcontainers.core.api.UploadResult.UploadState;
  * Assembles an upload in the volume's private directory, and then renames it to its path.
  *
  * <p>Deployers cannot mount the private directory, so it contains only what this class creates.
- * They do control the stack's directory, and can replace any part of it with a symbolic link at any
- * time. It is therefore accessed only through directory handles, without following links.
+ * Containers can replace any part of the stack's directory with a symbolic link at any time. It is
+ * therefore accessed only through directory handles, without following links.
  *
  * @param volume the mount point
  * @param target the path to create, relative to the mount point

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
@@ -253,5 +257,21 @@ class StackInspectorTest extends StackDaemonFixture {
     ServiceStatus web = web(service(1, NO_UPDATE));
     assertEquals(1, web.running());
     assertEquals(Optional.empty(), web.error());
+  }
+
+  @Test
+  void reportsHostNameOfServiceThatAnotherToolDeployed() throws IOException {
+    JsonNode service =
+        DockerApiClient.JSON.readTree(
+            """
+            {"Spec": {"Name": "old_web", "Labels": {"com.docker.stack.namespace": "old",
+              "traefik.http.routers.a.rule": "Host(`old.example.org`)"}}}
+            """);
+
+    assertEquals(
+        Optional.of(
+            TraefikLabels.names(
+                "old_web", Map.of("traefik.http.routers.a.rule", "Host(`old.example.org`)"))),
+        SwarmStackService.parse(service).orElseThrow().status().ingressNames());
   }
 }

@@ -174,7 +174,11 @@ class RealStackContractTest extends StackContract {
     assertDone(() -> node.docker().create(PROXY));
     VariableValues values =
         VariableValues.plain(Map.of("DOMAIN", "lab.test", "PORTAINER_PASSWORD", "planted"));
-    deployAndAwait(node, render(Files.readString(Path.of("../stacks/core/stack.yml")), values));
+    // The manager removes this option if a kernel lacks IPsec, as that of the lab can.
+    String text =
+        Files.readString(Path.of("../stacks/core/stack.yml"))
+            .replaceFirst(", driver_opts: \\{encrypted: \".*\"}", "");
+    deployAndAwait(node, render(text, values));
     awaitTaskError(node, new ServiceName("portainer-agent"), "cannot pull image portainer/agent:");
     assertEquals(1, count(node, "secret"));
   }
