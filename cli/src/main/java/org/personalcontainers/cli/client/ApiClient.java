@@ -43,7 +43,6 @@ public final class ApiClient implements AutoCloseable {
   private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(15);
 
   private static final int MAX_ERROR_BYTES = 64 * 1024;
-  private static final byte[] EMPTY_BODY = new byte[0];
 
   /** Covers an election with a split vote, and the new leader's first observations. */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
