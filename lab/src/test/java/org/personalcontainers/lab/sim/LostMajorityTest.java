@@ -28,7 +28,9 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.SurvivingBricks;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -121,7 +123,12 @@ final class LostMajorityTest {
         Optional.of(
             "the cluster is recovered; volume docker has no copy left and stays unavailable"),
         ledger.operations().all().getFirst().message());
-    assertTrue(lastPlan.waiting().toString().contains("only the lost nodes have a copy"));
+    assertTrue(
+        lastPlan.waiting().stream()
+            .anyMatch(
+                item ->
+                    item.subject().kind() == PlanSubject.Kind.VOLUME
+                        && item.reason() instanceof DeferredChange.Reason.NeedsOperator));
   }
 
   @Test

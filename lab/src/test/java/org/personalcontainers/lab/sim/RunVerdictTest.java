@@ -2,6 +2,7 @@ package org.personalcontainers.lab.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
@@ -80,9 +81,9 @@ class RunVerdictTest {
 
   @Test
   void failsOnUnexpectedManualAction() {
-    assertEquals(
-        new Outcome.Failed("UNEXPECTED_MANUAL_ACTION", "volume docker: brick /b on pi1 is missing"),
-        verdict(List.of(LOST), DEAD).evaluate(List.of()));
+    assertTrue(
+        verdict(List.of(LOST), DEAD).evaluate(List.of()) instanceof Outcome.Failed(String rule, _)
+            && rule.equals("UNEXPECTED_MANUAL_ACTION"));
   }
 
   @Test

@@ -20,7 +20,9 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -137,7 +139,12 @@ final class VolumeReplicationTest {
     Plan plan = new Planner().plan(new PlanningInput(local, input.observations(), input.ledger()));
 
     assertTrue(
-        plan.waiting().toString().contains("the volume is already converted"), plan::toString);
+        plan.waiting().stream()
+            .anyMatch(
+                item ->
+                    item.subject().kind() == PlanSubject.Kind.VOLUME
+                        && item.reason() instanceof DeferredChange.Reason.NeedsOperator),
+        plan::toString);
     assertTrue(
         plan.steps().stream()
             .noneMatch(

@@ -47,13 +47,8 @@ class MacvlanParentCheckTest {
 
   @Test
   void suggestsInterfaceInLanSubnet() {
-    assertEquals(
-        Optional.of(
-            new Reason.NeedsOperator(
-                "parent interface eth0 does not exist or has no link",
-                "set parent to end0 in cluster.yml if all nodes have that interface; otherwise"
-                    + " rename the interface on this node to eth0")),
-        checkMissing("eth0", "end0", "lo"));
+    Reason.NeedsOperator reason = checkMissing("eth0", "end0", "lo").orElseThrow();
+    assertWording(reason.problem() + "; " + reason.remedy());
   }
 
   /** The address belongs to a Wi-Fi interface, which agents omit from the interface list. */

@@ -40,7 +40,7 @@ class PlanPreviewTest {
         ValidatingPlanner.previewAndValidate(
             new PlanningInput(input.spec(), observations, input.ledger()));
     String remaining = PlanFormatter.format(preview.remaining());
-    assertTrue(remaining.contains("glusterd on pi3 has the UUID of another node"), remaining);
+    assertTrue(remaining.contains("/var/lib/glusterd/glusterd.info"), remaining);
   }
 
   private static int members(PlanningInput input) {

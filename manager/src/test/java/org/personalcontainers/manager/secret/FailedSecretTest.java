@@ -33,7 +33,8 @@ class FailedSecretTest {
     fixture.storeSecret("token", "bad");
     fixture.observeRollback("shop");
     assertTrue(
-        fixture.waitReasons("shop").contains("failed to start"), fixture.waitReasons("shop"));
+        fixture.waitReasons("shop").contains("pcctl stack rollback shop"),
+        fixture.waitReasons("shop"));
   }
 
   private void assertRollsBackTo(String version) throws InterruptedException {

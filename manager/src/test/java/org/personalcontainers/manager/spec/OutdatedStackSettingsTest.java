@@ -27,7 +27,7 @@ class OutdatedStackSettingsTest {
 
   private void assertReportedOutdated(String stack) {
     String waits = fixture.waitReasons(stack);
-    assertTrue(waits.contains("its settings in cluster.yml have changed"), waits);
+    assertTrue(waits.contains("pcctl stack deploy"), waits);
   }
 
   @Test

@@ -141,6 +141,6 @@ class StackEvictionTest {
     assertStored("shop", "four", "three", "two");
     assertStored("site", "three", "two", "one");
     String waits = fixture.waitReasons("site");
-    assertTrue(waits.contains("its settings in cluster.yml have changed"), waits);
+    assertTrue(waits.contains("pcctl stack deploy"), waits);
   }
 }
