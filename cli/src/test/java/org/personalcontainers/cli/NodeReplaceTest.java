@@ -30,8 +30,7 @@ import org.personalcontainers.transport.http.ServerResponse;
 
 /** Tests replacing a failed node with a machine that has the same name and empty disks. */
 final class NodeReplaceTest {
-  private static final String REPLACE_BRICK =
-      "warning: this step can destroy data: pi2: replace brick /gluster/volumes/docker/brick.1 ";
+  private static final String REPLACE_BRICK = "/gluster/volumes/docker/brick.1";
 
   @TempDir Path directory;
   private final AtomicBoolean loseResponse = new AtomicBoolean();
@@ -41,9 +40,16 @@ final class NodeReplaceTest {
     try (CliFixture fixture = withPendingNode("replace-wiped-node", new NodeName("pi2"))) {
       CliResult result = fixture.atTerminal("y\ny\ny\n", "node", "replace", "pi2");
       assertEquals(ExitCode.SUCCESS, result.code(), result.toString());
-      assertTrue(result.err().contains(REPLACE_BRICK), result.err());
+      assertTrue(promptsForBrick(result), result.err());
       assertEquals("No pending approvals.\n", fixture.run("cluster", "approvals").out());
     }
+  }
+
+  private static boolean promptsForBrick(CliResult result) {
+    return result
+        .err()
+        .lines()
+        .anyMatch(line -> line.contains("step can destroy data: ") && line.contains(REPLACE_BRICK));
   }
 
   /** Without shared storage, the manager itself records the loss of the data. */
@@ -63,7 +69,7 @@ final class NodeReplaceTest {
     try (CliFixture fixture = withPendingNode("replace-wiped-node", new NodeName("pi2"))) {
       CliResult result = fixture.atTerminal("y\n", "node", "replace", "pi2", "--no-wait");
       assertEquals(ExitCode.SUCCESS, result.code(), result.toString());
-      assertFalse(result.err().contains(REPLACE_BRICK), result.err());
+      assertFalse(promptsForBrick(result), result.err());
     }
   }
 

@@ -72,7 +72,7 @@ final class TerminalTest {
     CountDownLatch received = new CountDownLatch(1);
     RequestHandler slow =
         request -> {
-          if (request.method().equals("POST") && !request.query().containsKey("dry_run")) {
+          if (!request.method().equals("GET") && !request.query().containsKey("dry_run")) {
             received.countDown();
             new CountDownLatch(1).await();
           }

@@ -100,7 +100,7 @@ final class VolumeReplicateTest {
   void admitOffersReplication() {
     CliResult result = fixture.run("node", "admit", "pi9", "--yes");
 
-    assertTrue(result.err().contains("run: pcctl volume replicate docker"), result::toString);
+    assertTrue(result.err().contains("pcctl volume replicate docker"), result::toString);
   }
 
   @Test

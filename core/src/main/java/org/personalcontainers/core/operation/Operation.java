@@ -2,7 +2,7 @@ package org.personalcontainers.core.operation;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.personalcontainers.core.plan.PlanSubject;
+
 
 /**
  * Long-running work that the planner carries out over many passes.
@@ -38,16 +38,6 @@ public record Operation(
 
   public boolean isRunning() {
     return state == State.RUNNING;
-  }
-
-  /**
-   * Returns the subject for the plan. Waiting items and approvals with this subject are shown as
-   * part of the operation.
-   */
-  public PlanSubject subject() {
-    return task.volume()
-        .map(PlanSubject.Kind.VOLUME::named)
-        .orElse(PlanSubject.Kind.OPERATION.named(id));
   }
 
   /**

@@ -60,18 +60,27 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
         Optional.of(last.id()));
   }
 
+  /** Waiting items and approvals with this subject are shown as part of the operation. */
+  public static PlanSubject subject(Operation operation) {
+    return operation
+        .task()
+        .volume()
+        .map(PlanSubject.Kind.VOLUME::named)
+        .orElse(PlanSubject.Kind.OPERATION.named(operation.id()));
+  }
+
   public void add(Step step) {
-    builder.add(operation.subject(), step);
+    builder.add(subject(operation), step);
   }
 
   /** Adds a step that takes a node out of service, once the cluster tolerates that. */
   public void addGuarded(Step step, NodeName node) {
     builder.addGuarded(
-        operation.subject(), step, NodeOutageSafetyCheck.checkNodeLoss(input, node, operation));
+        subject(operation), step, NodeOutageSafetyCheck.checkNodeLoss(input, node, operation));
   }
 
   public void waitFor(Reason reason) {
-    builder.addWaiting(operation.subject(), reason);
+    builder.addWaiting(subject(operation), reason);
   }
 
   /** Reports the current phase. The total is 0 if it is unknown. */

@@ -227,6 +227,7 @@ record PackageDependencies(String root) {
                   "manager.cluster",
                   "manager.events",
                   "manager.join",
+                  "manager.preview",
                   "manager.operation",
                   "manager.reconciler",
                   "manager.stack",

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.operation;
 
+import org.personalcontainers.core.plan.OperationSteps;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public record OperationView(Ledger ledger, Plan plan) {
   }
 
   public OperationList.Item of(Operation operation) {
-    Set<PlanSubject> subjects = new HashSet<>(Set.of(operation.subject()));
+    Set<PlanSubject> subjects = new HashSet<>(Set.of(OperationSteps.subject(operation)));
     Optional<OperationProgress> progress = Optional.empty();
     List<DeferredChange> items = operation.isRunning() ? plan.waiting() : List.of();
     for (DeferredChange item : items.reversed()) {
