@@ -148,8 +148,9 @@ function ConnectionNotice() {
     >
       <p>
         This page is read-only and shows the last known state
-        {cluster?.cached && `, which is ${duration(cluster.cached.ageSeconds)} old`}. Changes need a majority
-        of the managers.
+        {cluster &&
+          `, which is ${duration((cluster.cached?.ageSeconds ?? 0) + (now.value - Date.parse(cluster.health.time)) / 1000)} old`}
+        . Changes need a majority of the managers.
       </p>
     </Notice>
   );

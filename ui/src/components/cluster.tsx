@@ -2,7 +2,7 @@ import { Boxes, Server } from "lucide-preact";
 import { api, data, hasRole, type Schemas } from "../api/client";
 import { samples, stacks, status } from "../api/live";
 import { refresh, useQuery } from "../api/useQuery";
-import { bytes, pcctl, percent, printable, sentence } from "../format";
+import { bytes, duration, pcctl, percent, printable, sentence } from "../format";
 import { ActionButton } from "./actions";
 import { AppLinks, Card, Empty, Meter, Remedy, State, Table, Tag, Time, TONE_ICONS, toneOf } from "./basics";
 import { nodeMetrics, Sparkline } from "./usage";
@@ -24,6 +24,12 @@ export const findingsAbout = (kind: string, name: string) =>
     [subject, ...affected].some((each) => each.kind === kind && each.name === name),
   );
 
+/** Running tasks do not mean that a stack or service works, for example if its route fails. */
+export const withFindings = (state: string, kind: "stack" | "service", name: string) =>
+  state === "running" && findingsAbout(kind, name).some(({ severity }) => severity !== "info")
+    ? "degraded"
+    : state;
+
 const PAGES: Record<string, (name: string) => string> = {
   node: (name) => `/nodes/${name}`,
   stack: (name) => `/stacks/${name}`,
@@ -40,7 +46,7 @@ export function Findings({ findings }: { findings: Schemas["Finding"][] }) {
   if (!findings.length) return null;
   return (
     <ul class="items" aria-label="Findings">
-      {findings.map(({ code, severity, subject, since, message, remedy }) => {
+      {findings.map(({ code, severity, subject, since, message, remedy, confirmed }) => {
         const Icon = TONE_ICONS[toneOf(severity)];
         return (
           <li>
@@ -52,6 +58,7 @@ export function Findings({ findings }: { findings: Schemas["Finding"][] }) {
               {remedy && <Remedy text={remedy} />}
               <small class="row">
                 <Tag>{code.toUpperCase().replaceAll("-", "_")}</Tag>
+                {!confirmed && <Tag>unconfirmed</Tag>}
                 <Subject subject={subject} />
                 <Time value={since} />
               </small>
@@ -191,6 +198,7 @@ export const NodeState = ({ node }: { node: Node }) => (
   <span class="row">
     {node.availability && node.availability !== "active" && <State value={node.availability} />}
     <State value={node.state} />
+    {node.ageSeconds !== undefined && <small>as of {duration(node.ageSeconds)} ago</small>}
   </span>
 );
 
@@ -276,7 +284,7 @@ export const StackTable = ({ rows, findingsShown }: { rows: Stack[]; findingsSho
         const message = finding ? !findingsShown && finding.message : note;
         return (
           <>
-            <State value={state} />
+            <State value={withFindings(state, "stack", name)} />
             {message && <small>{printable(message)}</small>}
           </>
         );

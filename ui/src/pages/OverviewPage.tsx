@@ -11,8 +11,9 @@ import {
   sortedNodes,
   StackTable,
   sum,
+  withFindings,
 } from "../components/cluster";
-import { bytes, label, plural } from "../format";
+import { bytes, duration, label, plural } from "../format";
 
 const MAX_NODES = 9;
 const MAX_STACKS = 12;
@@ -34,6 +35,7 @@ function Health() {
   const bricks = volumes?.flatMap(({ volume }) => volume.bricks) ?? [];
   const free = volumes?.flatMap(({ capacity }) => capacity?.availableBytes ?? []) ?? [];
   const services = stacks.value!.stacks.flatMap((stack) => stack.services);
+  const ages = nodes.flatMap(({ ageSeconds }) => ageSeconds ?? []);
   const count = <T extends { state: string }>(items: T[], ...states: string[]) =>
     `${items.filter(({ state }) => states.includes(state)).length}/${items.length}`;
   // An old verdict must not claim that the cluster is healthy now.
@@ -50,11 +52,17 @@ function Health() {
             <h2>{label(verdict)}</h2>
             <small>
               {plural(health.findings.length, "finding")} · {label(state)} · revision {revision}
+              {ages.length > 0 && ` · as of ${duration(Math.max(...ages))} ago`}
             </small>
           </div>
         </div>
         <div class="totals">
-          <Total name="Nodes" value={count(nodes, "ready")} note="ready" href="/nodes" />
+          <Total
+            name="Nodes"
+            value={count(nodes, "ready", "slow")}
+            note={ages.length ? `${ages.length} slow` : "ready"}
+            href="/nodes"
+          />
           <Total
             name="Quorum"
             value={count(managers, "leader", "reachable")}
@@ -94,9 +102,9 @@ export function OverviewPage() {
   // If not everything fits, the problems come first.
   const nodes = sortedNodes();
   if (nodes.length > MAX_NODES) nodes.sort((a, b) => +(a.state === "ready") - +(b.state === "ready"));
-  const all = stacks.value!.stacks.toSorted(
-    (a, b) => +SETTLED.includes(a.state) - +SETTLED.includes(b.state),
-  );
+  const settled = ({ state, name }: { state: string; name: string }) =>
+    +SETTLED.includes(withFindings(state, "stack", name));
+  const all = stacks.value!.stacks.toSorted((a, b) => settled(a) - settled(b));
   return (
     <Page title="Overview" actions={<DeployLink />}>
       <Health />

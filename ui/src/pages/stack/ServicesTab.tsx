@@ -4,7 +4,7 @@ import { api, data, hasRole, type Schemas } from "../../api/client";
 import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, type Action } from "../../components/actions";
 import { Card, Empty, Loaded, NodeLink, Notice, State, Table, Time } from "../../components/basics";
-import { Findings, findingsAbout, imageUpdatesOf } from "../../components/cluster";
+import { Findings, findingsAbout, imageUpdatesOf, withFindings } from "../../components/cluster";
 import { stackChange } from "../../components/plans";
 import { serviceMetrics, UsageCharts } from "../../components/usage";
 import { pcctl, printable, sentence, withoutDigest } from "../../format";
@@ -180,7 +180,7 @@ export function ServicesTab({ stack }: StackProps) {
             Name: ({ name }) => <span class="name">{printable(name)}</span>,
             Status: ({ name, state, note }) => (
               <>
-                <State value={state} />
+                <State value={withFindings(state, "service", `${stack.name}_${name}`)} />
                 {note && !isExplained(stack.name, name) && <small>{printable(note)}</small>}
               </>
             ),

@@ -5,7 +5,7 @@ import { stacks } from "../../api/live";
 import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, type Action } from "../../components/actions";
 import { AppLinks, Empty, Page, State, Tabs, Tag } from "../../components/basics";
-import { isApp } from "../../components/cluster";
+import { isApp, withFindings } from "../../components/cluster";
 import { Passwords, stackChange } from "../../components/plans";
 import { pcctl } from "../../format";
 import { ComposeTab } from "./ComposeTab";
@@ -147,7 +147,7 @@ export function StackPage({ name, tab }: { name: string; tab?: string }) {
       parent={["Stacks and apps", "/stacks"]}
       badges={
         <>
-          <State value={stack.state} />
+          <State value={withFindings(stack.state, "stack", stack.name)} />
           {owner && <Tag>owner: {owner}</Tag>}
         </>
       }

@@ -395,6 +395,7 @@ final class Agent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.SEND_EXEC_INPUT, exec::input),
             AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, (_, request) -> registry(request)),
             AgentRoute.of(AgentEndpoints.PROBE_INTERNAL_INGRESS, swarm::probeInternalIngress),
+            AgentRoute.of(AgentEndpoints.PROBE_INGRESS, swarm::probeIngress),
             uploads.route(),
             AgentRoute.of(
                 AgentEndpoints.READ_BRICK_FILES,

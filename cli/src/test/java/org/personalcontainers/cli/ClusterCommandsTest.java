@@ -111,7 +111,7 @@ final class ClusterCommandsTest {
     cluster.connect(member("pi3"), new FollowerProgress(4, Duration.ofSeconds(40)));
     String status = fixture.run("cluster", "status").out();
     assertTrue(status.contains("Leader:   pi1 (quorum 2/3)\n"), status);
-    assertTrue(status.contains("(node/pi3, for 1s)\n"), status);
+    assertTrue(status.contains("(node/pi3, for 1s, unconfirmed)\n"), status);
   }
 
   private static MemberId member(String node) {

@@ -62,7 +62,9 @@ final class PeerProbeHistory {
           previous.filter(Sample::isReachable).map(last -> last.result.blocked()).orElse(List.of());
       List<ClusterPort> blocked =
           latest.get().result.blocked().stream().filter(before::contains).toList();
-      return Optional.of(new NetworkHealth.Peer(node, Reachability.REACHABLE, blocked));
+      boolean agentResponds = latest.get().result.listening().isPresent();
+      return Optional.of(
+          new NetworkHealth.Peer(node, Reachability.REACHABLE, blocked, agentResponds));
     }
     Reachability reachability =
         lastReceived
@@ -72,6 +74,6 @@ final class PeerProbeHistory {
             : Reachability.UNREACHABLE;
     return previous
         .filter(before -> !before.isReachable())
-        .map(_ -> new NetworkHealth.Peer(node, reachability, List.of()));
+        .map(_ -> new NetworkHealth.Peer(node, reachability, List.of(), false));
   }
 }

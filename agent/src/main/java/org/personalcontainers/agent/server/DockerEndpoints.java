@@ -83,4 +83,10 @@ public final class DockerEndpoints {
             .flatMap(
                 address -> new HttpProbe(address, host, path).probe().stream().boxed().findAny()));
   }
+
+  /** The leader cannot probe the ingress of its own node from the outside. */
+  public ProbeResponse.Ports probeIngress(ServerRequest request) {
+    return new ProbeResponse.Ports(
+        HttpProbe.isIngressUp(request.require(AgentEndpoints.ADDRESS).value(), 80, 443));
+  }
 }

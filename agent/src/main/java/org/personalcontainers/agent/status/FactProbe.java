@@ -20,6 +20,7 @@ final class FactProbe<T> {
   private final Supplier<Fact<T>> query;
   private CompletableFuture<Fact<T>> pending =
       CompletableFuture.completedFuture(Fact.unknown("not observed yet"));
+  private boolean hasTimedOut;
 
   FactProbe(String source, Duration timeout, Executor executor, Supplier<Fact<T>> query) {
     this.source = source;
@@ -33,6 +34,7 @@ final class FactProbe<T> {
    * expires.
    */
   Supplier<Fact<T>> start() {
+    hasTimedOut = false;
     if (!pending.isDone()) {
       return this::timedOut;
     }
@@ -42,8 +44,14 @@ final class FactProbe<T> {
     return () -> await(future, deadline);
   }
 
+  /** Returns whether the last result is unknown because the query took too long. */
+  boolean hasTimedOut() {
+    return hasTimedOut;
+  }
+
   /** Always uses the same message, because a different one would count as a status change. */
   private Fact<T> timedOut() {
+    hasTimedOut = true;
     return Fact.unknown(source + " did not respond within " + timeout.toSeconds() + "s");
   }
 

@@ -39,6 +39,7 @@ public final class SequentialStatusCollector {
         host.mounts(),
         docker.version(),
         Optional.empty(),
-        Optional.of(host.jobs()));
+        Optional.of(host.jobs()),
+        Optional.empty());
   }
 }

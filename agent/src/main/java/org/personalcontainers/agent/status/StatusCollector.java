@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.GlusterDaemon;
@@ -95,6 +96,9 @@ public final class StatusCollector implements Supplier<NodeStatus> {
         mountsResult.get(),
         docker.version(),
         Optional.empty(),
-        jobsResult.get().ifKnown());
+        jobsResult.get().ifKnown(),
+        Optional.of(
+            Stream.of(host, membership, cluster, ranges, pool, volumes, bricks, mounts)
+                .anyMatch(FactProbe::hasTimedOut)));
   }
 }

@@ -1,6 +1,8 @@
 package org.personalcontainers.agent.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.core.health.ClusterPort.AGENT;
 import static org.personalcontainers.core.health.ClusterPort.VXLAN;
 
@@ -47,6 +49,14 @@ class PeerProbeHistoryTest {
   }
 
   @Test
+  void agentRespondsOnlyIfItAnsweredTheLastUdpProbe() {
+    history.add(new PortProber.Result(List.of(AGENT), List.of(), Optional.of(List.of(AGENT))), 0);
+    assertTrue(report(1).orElseThrow().agentResponds());
+    probe(5, List.of(AGENT), VXLAN);
+    assertFalse(report(6).orElseThrow().agentResponds());
+  }
+
+  @Test
   void omitsAnOldResult() {
     probe(0, List.of(AGENT));
 
@@ -76,7 +86,7 @@ class PeerProbeHistoryTest {
   }
 
   private static Optional<Peer> peer(Reachability reachability, ClusterPort... blocked) {
-    return Optional.of(new Peer(PI2, reachability, List.of(blocked)));
+    return Optional.of(new Peer(PI2, reachability, List.of(blocked), false));
   }
 
   private static long nanos(int seconds) {

@@ -1,6 +1,7 @@
 package org.personalcontainers.agent.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -25,6 +26,7 @@ class FactProbeTest {
     Supplier<Fact<String>> pending = probe.start();
     tasks.remove().run();
     assertEquals(Fact.known("first"), pending.get());
+    assertFalse(probe.hasTimedOut());
   }
 
   @Test
@@ -34,6 +36,8 @@ class FactProbeTest {
     assertTrue(timedOut.toString().contains("did not respond"));
     assertEquals(timedOut, probe.start().get(), "the reason must not change while the query hangs");
     assertEquals(1, tasks.size());
+    assertTrue(probe.hasTimedOut());
+
     tasks.remove().run();
     probe.start();
     assertEquals(1, tasks.size());

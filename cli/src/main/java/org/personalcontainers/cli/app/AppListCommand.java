@@ -49,7 +49,7 @@ final class AppListCommand implements CliCommand {
       rows.add(
           List.of(
               app.name().value(),
-              StackTables.status(app),
+              StackTables.status(apps, app),
               service.map(found -> found.running() + "/" + found.desired()).orElse(""),
               service.map(found -> StackTables.shortImage(found.image())).orElse(""),
               String.join(", ", app.urls()),

@@ -140,11 +140,14 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
 
   /**
    * The cluster can be blocked briefly between two steps, so that state is shown only if it
-   * persists or a node is unreachable.
+   * persists or a node is unreachable or slow.
    */
   private boolean shouldShow(ClusterStatus status, boolean updated) {
     return status.state() == ClusterStatus.State.BLOCKED
-        ? !updated || status.nodes().stream().anyMatch(ReconcileProgressWatcher::isUnreachable)
+        ? !updated
+            || status.nodes().stream()
+                .anyMatch(
+                    node -> isUnreachable(node) || node.state() == ClusterStatus.NodeState.SLOW)
         : updated || console.isTerminal();
   }
 

@@ -68,6 +68,10 @@ public final class StatusTables {
         .anyMatch(finding -> finding.subject().equals(EventSubject.node(node.name())));
   }
 
+  private static String label(ClusterStatus.Node node) {
+    return StateLabels.ofConstant(node.state().name()) + StateLabels.age(node.ageSeconds());
+  }
+
   private static TextTable nodesWithUsage(ClusterStatus status) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NODE", "ADDRESS", "ROLE", "STATUS", "AVAILABILITY", "CPU", "MEMORY"));
@@ -82,7 +86,7 @@ public final class StatusTables {
               node.name().value(),
               node.address().map(Object::toString).orElse("-"),
               node.role().map(StatusTables::lowerCase).orElse("-"),
-              isNotReady(node, status) ? "NotReady" : StateLabels.ofConstant(node.state().name()),
+              isNotReady(node, status) ? "NotReady" : label(node),
               node.availability().map(StatusTables::lowerCase).orElse("-"),
               usage.map(UsageLabels::cpu).orElse("-"),
               usage.map(UsageLabels::memory).orElse("-")));
@@ -250,6 +254,7 @@ public final class StatusTables {
     String note = node.note().isEmpty() ? "" : ": " + onOneLine(node.note());
     return switch (node.state()) {
       case READY -> note.isEmpty() ? "Ready" : "Reachable" + note;
+      case SLOW -> label(node) + note;
       case UNREACHABLE -> "Unreachable" + note;
       case UNMANAGED -> "Unmanaged: in the swarm but not in cluster.yml";
       case REMOVING -> "Unmanaged: being removed from the swarm";

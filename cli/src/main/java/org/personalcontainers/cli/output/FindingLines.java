@@ -16,13 +16,14 @@ public final class FindingLines {
     for (Finding finding : report.findings()) {
       rows.add(
           List.of(
-              "%s: %s: %s (%s, for %s)"
+              "%s: %s: %s (%s, for %s%s)"
                   .formatted(
                       StateLabels.inWords(finding.severity().name()),
                       finding.code(),
                       finding.message(),
                       finding.subject(),
-                      duration(Duration.between(finding.since(), report.time())))));
+                      duration(Duration.between(finding.since(), report.time())),
+                      finding.confirmed() ? "" : ", unconfirmed")));
       finding.remedy().lines().forEach(line -> rows.add(List.of("  " + line)));
     }
     return new TextTable(rows);

@@ -1,6 +1,8 @@
 package org.personalcontainers.cli.output;
 
+import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.status.Fact;
@@ -35,5 +37,14 @@ public final class StateLabels {
 
   public static String of(String state) {
     return state.isEmpty() ? state : Character.toUpperCase(state.charAt(0)) + state.substring(1);
+  }
+
+  /** Returns the suffix of a state that a slow node reported earlier. */
+  public static String age(Optional<Long> seconds) {
+    return seconds
+        .map(
+            age ->
+                " (as of " + HumanDurations.format(Duration.ofSeconds(Math.max(1, age))) + " ago)")
+        .orElse("");
   }
 }

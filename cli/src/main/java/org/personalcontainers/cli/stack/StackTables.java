@@ -10,7 +10,9 @@ import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.app.AppComposeFile;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.HostPath;
 
 /** Formats stacks and their services as tables and progress lines. */
@@ -41,14 +43,24 @@ public final class StackTables {
   }
 
   /** A stack whose services have all completed, or are all scaled to 0, has no containers. */
-  public static String status(StackList.Stack stack) {
+  public static String status(StackList stacks, StackList.Stack stack) {
     List<StackList.State> states =
         stack.services().stream().map(StackList.Service::state).distinct().toList();
     boolean isIdle =
         states.equals(List.of(StackList.State.STOPPED))
             || (states.equals(List.of(StackList.State.COMPLETED))
                 && stack.state() == StackList.State.RUNNING);
-    return label(isIdle ? states.getFirst() : stack.state());
+    return label(isIdle ? states.getFirst() : stack.state(), stack.subject(), stacks);
+  }
+
+  /** Running tasks do not mean that a stack or service works, for example if its route fails. */
+  private static String label(StackList.State state, EventSubject subject, StackList stacks) {
+    boolean isDegraded =
+        state == StackList.State.RUNNING
+            && stacks.findings().stream()
+                .anyMatch(
+                    finding -> finding.severity() != Severity.INFO && finding.concerns(subject));
+    return (isDegraded ? "Degraded" : label(state)) + StateLabels.age(stacks.ageSeconds());
   }
 
   /** Shortens a digest to the length that Docker shows. */
@@ -70,7 +82,7 @@ public final class StackTables {
       rows.add(
           List.of(
               stack.name().value(),
-              status(stack),
+              status(stacks, stack),
               running + "/" + stack.services().size(),
               stack.source().map(source -> source.by() + ", " + source.file()).orElse(""),
               message(stack.note(), stacks, stack)));
@@ -115,7 +127,10 @@ public final class StackTables {
         rows.add(
             List.of(
                 stack.name() + "_" + service.name(),
-                label(service.state()),
+                label(
+                    service.state(),
+                    EventSubject.Kind.SERVICE.named(stack.name() + "_" + service.name()),
+                    stacks),
                 service.state() == StackList.State.COMPLETED
                     ? "-"
                     : service.running() + "/" + service.desired(),

@@ -3,6 +3,7 @@ package org.personalcontainers.cli.volume;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.cli.output.FindingLines;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.StateLabels;
@@ -20,7 +21,7 @@ final class VolumeStatusTables {
   static List<TextTable> of(VolumeStatusList status) {
     List<TextTable> tables = new ArrayList<>();
     for (VolumeStatusList.Item item : status.volumes()) {
-      tables.add(summary(item));
+      tables.add(summary(item, status.ageSeconds()));
       tables.add(components(item));
       tables.add(FindingLines.table(HealthReport.of(status.time(), item.findings())));
     }
@@ -40,12 +41,13 @@ final class VolumeStatusTables {
         .toList();
   }
 
-  private static TextTable summary(VolumeStatusList.Item item) {
+  private static TextTable summary(VolumeStatusList.Item item, Optional<Long> ageSeconds) {
     VolumeList.Volume volume = item.volume();
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("Volume:", volume.name().value()));
     rows.add(List.of("Type:", VolumeListCommand.type(volume)));
-    rows.add(List.of("Health:", item.health().name().replace('_', '-')));
+    rows.add(
+        List.of("Health:", item.health().name().replace('_', '-') + StateLabels.age(ageSeconds)));
     rows.add(
         List.of("Capacity:", item.capacity().map(VolumeStatusTables::describe).orElse("unknown")));
     if (volume.replication().isPresent()) {

@@ -52,7 +52,8 @@ final class StatusTablesTest {
             Optional.empty(),
             Optional.of("29.1.3"),
             new TreeMap<>(),
-            activities);
+            activities,
+            Optional.empty());
     return new ClusterStatus(
         "",
         new ClusterName("home"),

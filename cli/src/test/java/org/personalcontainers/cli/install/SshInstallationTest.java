@@ -216,7 +216,8 @@ final class SshInstallationTest {
         Optional.empty(),
         Optional.empty(),
         new TreeMap<>(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private CliResult install(Optional<ClusterName> newCluster, String... names) {

@@ -106,6 +106,7 @@ public record ClusterStatus(
    * @param note why it is unreachable, which of its facts are unknown, or why it makes no progress;
    *     empty if it is healthy
    * @param engineVersion the version of Docker Engine, if the node has reported it
+   * @param ageSeconds the age of its last known status, if it is slow
    */
   public record Node(
       NodeName name,
@@ -116,7 +117,8 @@ public record ClusterStatus(
       Optional<Availability> availability,
       Optional<String> engineVersion,
       SortedMap<LabelName, String> labels,
-      List<Activity> activities) {
+      List<Activity> activities,
+      Optional<Long> ageSeconds) {
     public Node {
       labels = SortedCopies.copy(labels);
       activities = List.copyOf(activities);
@@ -124,13 +126,38 @@ public record ClusterStatus(
 
     public Node with(String newNote, List<Activity> newActivities) {
       return new Node(
-          name, address, state, newNote, role, availability, engineVersion, labels, newActivities);
+          name,
+          address,
+          state,
+          newNote,
+          role,
+          availability,
+          engineVersion,
+          labels,
+          newActivities,
+          ageSeconds);
+    }
+
+    public Node asSlow(long age) {
+      return new Node(
+          name,
+          address,
+          NodeState.SLOW,
+          note,
+          role,
+          availability,
+          engineVersion,
+          labels,
+          activities,
+          Optional.of(age));
     }
   }
 
   /** Whether the node's agent is reachable. */
   public enum NodeState {
     READY,
+    /** It runs, but does not report its status in time. Responses show its last known status. */
+    SLOW,
     UNREACHABLE,
     /** A swarm node that is not in the cluster spec. */
     UNMANAGED,

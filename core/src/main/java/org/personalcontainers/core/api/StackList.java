@@ -18,9 +18,14 @@ import org.personalcontainers.core.spec.StackName;
  * @param hash identifies this response; a request that passes it blocks until the list changes
  * @param updates the services with automatic updates that do not run the newest image
  * @param findings the health findings that concern these stacks; they do not affect the hash
+ * @param ageSeconds present if it includes the last known status of slow nodes
  */
 public record StackList(
-    String hash, List<Stack> stacks, List<ImageUpdate> updates, List<Finding> findings) {
+    String hash,
+    List<Stack> stacks,
+    List<ImageUpdate> updates,
+    List<Finding> findings,
+    Optional<Long> ageSeconds) {
   public StackList {
     stacks = List.copyOf(stacks);
     updates = List.copyOf(updates);
@@ -31,7 +36,7 @@ public record StackList(
 
   /** For stacks without image updates and findings. */
   public StackList(String hash, List<Stack> stacks) {
-    this(hash, stacks, List.of(), List.of());
+    this(hash, stacks, List.of(), List.of(), Optional.empty());
   }
 
   /** Returns whether a finding explains the state of the service. */
@@ -48,7 +53,8 @@ public record StackList(
         hash,
         kept,
         updates.stream().filter(update -> names.contains(update.stack())).toList(),
-        findings);
+        findings,
+        ageSeconds);
   }
 
   /**

@@ -12,8 +12,9 @@ import org.personalcontainers.core.spec.SortedCopies;
  * The health of volumes.
  *
  * @param time when the report was made, by the clock that also set the times of the findings
+ * @param ageSeconds present if it includes the last known status of slow nodes
  */
-public record VolumeStatusList(Instant time, List<Item> volumes) {
+public record VolumeStatusList(Instant time, List<Item> volumes, Optional<Long> ageSeconds) {
   public VolumeStatusList {
     volumes = List.copyOf(volumes);
   }

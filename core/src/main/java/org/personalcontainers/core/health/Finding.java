@@ -11,6 +11,7 @@ import org.personalcontainers.core.spec.StoredDefault;
  * @param message what is wrong, in sentences that name the subject
  * @param remedy what the operator should do, preferably a command
  * @param affected the other objects that the message names, such as the bricks of a volume
+ * @param confirmed whether it has lasted for the delay of its code; only then is it an alert
  */
 public record Finding(
     FindingCode code,
@@ -19,7 +20,8 @@ public record Finding(
     Instant since,
     String message,
     String remedy,
-    @StoredDefault("[]") List<EventSubject> affected) {
+    @StoredDefault("[]") List<EventSubject> affected,
+    @StoredDefault("true") boolean confirmed) {
   public Finding {
     affected = List.copyOf(affected);
   }
@@ -31,7 +33,7 @@ public record Finding(
       Instant since,
       String message,
       String remedy) {
-    this(code, severity, subject, since, message, remedy, List.of());
+    this(code, severity, subject, since, message, remedy, List.of(), true);
   }
 
   /** Returns whether the object is the subject or is affected. */
@@ -45,6 +47,10 @@ public record Finding(
   }
 
   public Finding withSince(Instant time) {
-    return new Finding(code, severity, subject, time, message, remedy, affected);
+    return new Finding(code, severity, subject, time, message, remedy, affected, confirmed);
+  }
+
+  public Finding asUnconfirmed() {
+    return new Finding(code, severity, subject, since, message, remedy, affected, false);
   }
 }

@@ -16,6 +16,7 @@ public enum FindingCode {
 
   // Nodes
   NODE_UNREACHABLE(10),
+  AGENT_UNRESPONSIVE(20),
   NODE_IDENTITY_LOST(10),
 
   // Network
@@ -58,6 +59,8 @@ public enum FindingCode {
   DEPLOYMENT_ROLLED_BACK(0),
   CERTIFICATE_NOT_ISSUED(600),
   CERTIFICATE_NOT_RENEWED(0),
+  INGRESS_UNAVAILABLE(20),
+  ROUTE_FAILING(20),
   INGRESS_MISMATCH(30),
   INTERNAL_INGRESS_UNAVAILABLE(30),
 
@@ -80,7 +83,15 @@ public enum FindingCode {
     this.delaySeconds = delaySeconds;
   }
 
-  /** Returns how long the condition must last before it is reported. */
+  /** Returns whether the condition also occurs briefly in a healthy cluster that is busy. */
+  public boolean isNormalAtFirst() {
+    return this == RECONCILIATION_BLOCKED
+        || this == HEALTH_UNKNOWN
+        || this == MEMORY_PRESSURE
+        || delaySeconds > 60;
+  }
+
+  /** Returns how long the condition must last before it is confirmed. */
   public Duration delay() {
     return Duration.ofSeconds(delaySeconds);
   }

@@ -18,8 +18,10 @@ public record NetworkHealth(boolean answersUdpProbes, List<Peer> peers) {
    * The result of the probes of another node.
    *
    * @param blocked the ports that failed repeatedly while other ports answered
+   * @param agentResponds whether its agent answered a UDP probe; the kernel answers TCP probes
    */
-  public record Peer(NodeName node, Reachability reachability, List<ClusterPort> blocked) {
+  public record Peer(
+      NodeName node, Reachability reachability, List<ClusterPort> blocked, boolean agentResponds) {
     public Peer {
       blocked = List.copyOf(blocked);
     }

@@ -7,4 +7,7 @@ import java.util.Optional;
  *
  * @param status empty if the agent could not connect
  */
-public record ProbeResponse(Optional<Integer> status) {}
+public record ProbeResponse(Optional<Integer> status) {
+  /** The result of probing the public ports of the ingress on another node. */
+  public record Ports(boolean isUp) {}
+}

@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.VolumeName;
  * @param unhealthyContainers the IDs of the last containers that failed their health check; empty
  *     if there are none
  * @param backgroundJobs empty if there are none
+ * @param timedOut true if a fact is unknown because its query took too long; otherwise empty
  */
 public record NodeStatus(
     NodeName node,
@@ -33,9 +34,11 @@ public record NodeStatus(
     Fact<SortedMap<HostPath, MountStatus>> mounts,
     Optional<String> engineVersion,
     Optional<List<String>> unhealthyContainers,
-    Optional<List<JobReport>> backgroundJobs) {
+    Optional<List<JobReport>> backgroundJobs,
+    Optional<Boolean> timedOut) {
   public NodeStatus {
     backgroundJobs = backgroundJobs.filter(jobs -> !jobs.isEmpty()).map(List::copyOf);
+    timedOut = timedOut.filter(value -> value);
   }
 
   public List<JobReport> jobs() {
@@ -102,6 +105,7 @@ public record NodeStatus(
             Fact.unknown("not observed"),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -125,6 +129,7 @@ public record NodeStatus(
     private Optional<String> engineVersion;
     private Optional<List<String>> unhealthyContainers;
     private Optional<List<JobReport>> backgroundJobs;
+    private Optional<Boolean> timedOut;
 
     private Builder(NodeStatus from) {
       node = from.node;
@@ -140,6 +145,7 @@ public record NodeStatus(
       engineVersion = from.engineVersion;
       unhealthyContainers = from.unhealthyContainers;
       backgroundJobs = from.backgroundJobs;
+      timedOut = from.timedOut;
     }
 
     public Builder host(Fact<HostStatus> value) {
@@ -202,6 +208,11 @@ public record NodeStatus(
       return this;
     }
 
+    public Builder timedOut(boolean value) {
+      timedOut = Optional.of(value);
+      return this;
+    }
+
     public NodeStatus build() {
       return new NodeStatus(
           node,
@@ -216,7 +227,8 @@ public record NodeStatus(
           mounts,
           engineVersion,
           unhealthyContainers,
-          backgroundJobs);
+          backgroundJobs,
+          timedOut);
     }
   }
 }

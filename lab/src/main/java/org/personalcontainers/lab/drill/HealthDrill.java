@@ -16,13 +16,13 @@ import org.personalcontainers.lab.real.RealNode;
 
 /**
  * Injects faults one at a time. {@code pcctl cluster status} must report each as exactly one
- * finding, which must clear after the repair.
+ * confirmed finding, which must clear after the repair.
  */
 final class HealthDrill implements Drill {
   private static final List<HealthFault> FAULTS =
       Stream.<List<HealthFault>>of(
               // Nodes
-              List.of(new DeadNodeFault()),
+              List.of(new DeadNodeFault(), new FrozenAgentFault()),
 
               // Network
               NetworkFaults.ALL,
@@ -36,6 +36,8 @@ final class HealthDrill implements Drill {
               // Services
               ServiceFaults.ALL,
 
+              // Request path
+              RequestPathFaults.ALL,
               // Managers
               ManagerFaults.ALL)
           .flatMap(List::stream)
@@ -49,9 +51,10 @@ final class HealthDrill implements Drill {
           "brick-disk-full",
           "split-brain",
           "crash-loop",
+          "dead-ingress",
           "stopped-manager");
 
-  private static final Duration FINDING_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration FINDING_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration CLEAR_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int MAX_STATUS_SECONDS = 10;
@@ -163,7 +166,7 @@ final class HealthDrill implements Drill {
         await(
             FINDING_TIMEOUT,
             expected.code() + " " + expected.subject(),
-            probe -> probe.problems().stream().anyMatch(expected::matches));
+            probe -> probe.confirmedProblems().stream().anyMatch(expected::matches));
         toFinding = elapsed();
         long foundNanos = System.nanoTime();
         await(
@@ -180,7 +183,7 @@ final class HealthDrill implements Drill {
     }
 
     private void verify(Expectation expected, HealthProbe probe) {
-      List<Finding> problems = probe.problems();
+      List<Finding> problems = probe.confirmedProblems();
       finding = problems.stream().filter(expected::matches).findFirst().or(() -> finding);
       context.check(
           problems.size() == 1 && expected.matches(problems.getFirst()),

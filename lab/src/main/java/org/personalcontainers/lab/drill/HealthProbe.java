@@ -41,6 +41,11 @@ public record HealthProbe(CommandResult result, double seconds, Optional<HealthR
         .toList();
   }
 
+  /** Returns the problems that have lasted long enough for an alert. */
+  public List<Finding> confirmedProblems() {
+    return problems().stream().filter(Finding::confirmed).toList();
+  }
+
   public boolean isHealthy() {
     return result.ok() && report.isPresent() && problems().isEmpty();
   }
@@ -52,6 +57,13 @@ public record HealthProbe(CommandResult result, double seconds, Optional<HealthR
     }
     return report.get().health()
         + " "
-        + problems().stream().map(finding -> finding.code() + " " + finding.subject()).toList();
+        + problems().stream()
+            .map(
+                finding ->
+                    finding.code()
+                        + " "
+                        + finding.subject()
+                        + (finding.confirmed() ? "" : " (unconfirmed)"))
+            .toList();
   }
 }

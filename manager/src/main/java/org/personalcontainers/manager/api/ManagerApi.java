@@ -99,15 +99,16 @@ public final class ManagerApi implements RequestHandler {
   private static List<ApiRoute> routes(
       Dependencies dependencies, ApiContext context, UserRepository users) {
     PasswordHasher passwords = new PasswordHasher(dependencies.clock());
+    Supplier<HealthMonitor> health =
+        () -> {
+          context.state(); // Fails if there is no cluster.
+          return dependencies.health().get().orElseThrow();
+        };
     List<ApiRoute> routes = new ArrayList<>();
     routes.add(new ApiRoute(ApiEndpoints.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
     routes.addAll(
         new StatusEndpoints(
-                context,
-                dependencies.health(),
-                dependencies.usage(),
-                dependencies.tracer(),
-                dependencies.self())
+                context, health, dependencies.usage(), dependencies.tracer(), dependencies.self())
             .all());
     routes.addAll(new EventEndpoints(context).all());
     routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
@@ -123,9 +124,9 @@ public final class ManagerApi implements RequestHandler {
     ClusterRecovery recovery = new ClusterRecovery(context, dependencies.self(), context.agents());
     routes.add(ApiRoute.of(ApiEndpoints.DIAGNOSE_RECOVERY, recovery::diagnose));
     routes.add(ApiRoute.of(ApiEndpoints.REBUILD_STORE, recovery::rebuild));
-    routes.addAll(new NodeEndpoints(context, dependencies.admissions(), dependencies.self()).all());
-    StackEndpoints stacks =
-        new StackEndpoints(context, dependencies.health(), new BindSourceUploads(context));
+    routes.addAll(
+        new NodeEndpoints(context, health, dependencies.admissions(), dependencies.self()).all());
+    StackEndpoints stacks = new StackEndpoints(context, health, new BindSourceUploads(context));
     routes.addAll(stacks.all());
     routes.addAll(new DeployFormEndpoints(context, stacks).all());
     routes.addAll(new StackLogEndpoints(context).all());

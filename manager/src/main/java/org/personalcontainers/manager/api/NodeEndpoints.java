@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
@@ -28,6 +29,7 @@ import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.cluster.NameListFormatter;
 import org.personalcontainers.manager.cluster.UnknownOutcomeException;
+import org.personalcontainers.manager.health.HealthMonitor;
 import org.personalcontainers.manager.history.NodeYamlEditor;
 import org.personalcontainers.manager.join.AdmissionRecord;
 import org.personalcontainers.manager.join.AdmissionRevocation;
@@ -42,7 +44,8 @@ import org.personalcontainers.manager.status.NodeView;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Node endpoints. Each change edits only that node's lines in cluster.yml. */
-record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
+record NodeEndpoints(
+    ApiContext context, Supplier<HealthMonitor> health, Admissions admissions, NodeName self) {
 
   List<ApiRoute> all() {
     return List.of(
@@ -65,12 +68,12 @@ record NodeEndpoints(ApiContext context, Admissions admissions, NodeName self) {
   }
 
   private NodeList nodes(ApiRequest apiRequest) {
-    return new NodeList(NodeView.all(context.snapshot()), admissions.pending());
+    return new NodeList(NodeView.all(health.get().snapshot()), admissions.pending());
   }
 
   private NodeDetails node(ApiRequest apiRequest) {
     NodeName name = apiRequest.path(ApiParameters.NODE);
-    ClusterSnapshot snapshot = context.snapshot();
+    ClusterSnapshot snapshot = health.get().snapshot();
     NodeView view = new NodeView(snapshot.input());
     ClusterStatus.Node found =
         NodeView.all(snapshot).stream()

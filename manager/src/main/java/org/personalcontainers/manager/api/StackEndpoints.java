@@ -48,7 +48,7 @@ import org.personalcontainers.manager.stack.StackView;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
 record StackEndpoints(
-    ApiContext context, Supplier<Optional<HealthMonitor>> health, BindSourceUploads uploads) {
+    ApiContext context, Supplier<HealthMonitor> health, BindSourceUploads uploads) {
   private static final Set<PlanResponse.Kind> TRANSIENT_KINDS =
       EnumSet.of(PlanResponse.Kind.NODE, PlanResponse.Kind.DEPENDENCY, PlanResponse.Kind.SAFETY);
 
@@ -96,13 +96,13 @@ record StackEndpoints(
       ClusterSnapshot snapshot =
           apiRequest.isSet(ApiParameters.LEADER_ONLY)
               ? ClusterSnapshot.of(context.lastPass())
-              : context.snapshot();
+              : health.get().snapshot();
       StackList stacks = stacks(snapshot);
       long left = end - System.nanoTime();
       if (!stacks.hash().equals(knownHash) || left <= 0) {
-        List<Finding> findings =
-            health.get().orElseThrow().reportWithoutPolling(snapshot).findings();
-        return new StackList(stacks.hash(), stacks.stacks(), stacks.updates(), findings);
+        List<Finding> findings = health.get().reportWithoutPolling(snapshot).findings();
+        return new StackList(
+            stacks.hash(), stacks.stacks(), stacks.updates(), findings, snapshot.ageSeconds());
       }
       context.cluster().awaitChange(changes, Duration.ofNanos(left));
     }
@@ -115,7 +115,7 @@ record StackEndpoints(
             .toList();
     List<StackList.ImageUpdate> updates = ImageUpdateRecord.list(context.cluster().documents());
     String hash = ContentHash.of((all + "" + updates).getBytes(StandardCharsets.UTF_8)).value();
-    return new StackList(hash.substring(0, 16), all, updates, List.of());
+    return new StackList(hash.substring(0, 16), all, updates, List.of(), Optional.empty());
   }
 
   /**

@@ -49,7 +49,7 @@ import org.personalcontainers.manager.usage.UsageMonitor;
  */
 record StatusEndpoints(
     ApiContext context,
-    Supplier<Optional<HealthMonitor>> health,
+    Supplier<HealthMonitor> health,
     UsageMonitor usage,
     ReconcileTracer tracer,
     NodeName self) {
@@ -66,7 +66,7 @@ record StatusEndpoints(
     return List.of(
         ApiRoute.of(ApiEndpoints.GET_CLUSTER, this::clusterInfo),
         ApiRoute.of(ApiEndpoints.GET_STATUS, this::status),
-        ApiRoute.of(ApiEndpoints.GET_HEALTH, _ -> monitor().report(context.snapshot())),
+        ApiRoute.of(ApiEndpoints.GET_HEALTH, _ -> monitor().report(monitor().verifiedSnapshot())),
         ApiRoute.of(ApiEndpoints.LIST_APPROVALS, this::approvals),
         ApiRoute.of(ApiEndpoints.APPROVE, this::approve),
         ApiRoute.of(ApiEndpoints.LIST_NETWORKS, this::networks),
@@ -96,14 +96,15 @@ record StatusEndpoints(
 
   private ClusterStatus status(ApiRequest apiRequest) throws InterruptedException {
     String knownHash = apiRequest.query(ApiParameters.HASH).orElse("");
+    boolean watching = apiRequest.query(ApiParameters.WAIT).isPresent();
     long end = System.nanoTime() + waitTimeout(apiRequest).toNanos();
     while (true) {
       long changes = context.cluster().changes();
-      ClusterSnapshot snapshot = context.snapshot();
+      ClusterSnapshot snapshot = watching ? monitor().snapshot() : monitor().verifiedSnapshot();
       ClusterStatus status = new StatusView(context.cluster(), self).of(snapshot, leader());
       long left = end - System.nanoTime();
       if (!status.hash().equals(knownHash) || left <= 0) {
-        return withHealth(status, snapshot, apiRequest.query(ApiParameters.WAIT).isPresent());
+        return withHealth(status, snapshot, watching);
       }
       long wait =
           status.state() == ClusterStatus.State.BLOCKED
@@ -123,8 +124,7 @@ record StatusEndpoints(
   }
 
   private HealthMonitor monitor() {
-    context.state(); // Fails if there is no cluster.
-    return health.get().orElseThrow();
+    return health.get();
   }
 
   private ApprovalList approvals(ApiRequest apiRequest) {
@@ -230,7 +230,7 @@ record StatusEndpoints(
   }
 
   private VolumeStatusList volumeStatus(ApiRequest apiRequest) throws InterruptedException {
-    ClusterSnapshot snapshot = context.snapshot();
+    ClusterSnapshot snapshot = monitor().verifiedSnapshot();
     Optional<VolumeName> name = apiRequest.query(ApiParameters.VOLUME);
     name.ifPresent(volume -> VolumeHealService.requireInSpec(snapshot.input(), volume));
     VolumeStatusList all = monitor().volumes(snapshot);
@@ -238,7 +238,8 @@ record StatusEndpoints(
         all.time(),
         all.volumes().stream()
             .filter(item -> name.stream().allMatch(item.volume().name()::equals))
-            .toList());
+            .toList(),
+        snapshot.ageSeconds());
   }
 
   private PlanningInput planningInput() {

@@ -188,7 +188,7 @@ final class WatchEndpoint {
   private ClusterStatus withOwnUsage(ClusterStatus polled) {
     Set<NodeName> ready =
         polled.nodes().stream()
-            .filter(node -> node.state() == ClusterStatus.NodeState.READY)
+            .filter(node -> node.state() != ClusterStatus.NodeState.UNREACHABLE)
             .map(ClusterStatus.Node::name)
             .collect(Collectors.toSet());
     SortedMap<NodeName, ClusterUsage.Node> nodes = new TreeMap<>();

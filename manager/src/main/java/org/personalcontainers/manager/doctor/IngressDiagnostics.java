@@ -1,11 +1,7 @@
 package org.personalcontainers.manager.doctor;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +22,6 @@ record IngressDiagnostics(
     int httpPort, int httpsPort, Function<String, List<InetAddress>> resolver) {
   static final IngressDiagnostics SYSTEM =
       new IngressDiagnostics(80, 443, IngressDiagnostics::resolve);
-
-  private static final int TIMEOUT_MILLIS = 5_000;
 
   private static List<InetAddress> resolve(String name) {
     try {
@@ -55,18 +49,8 @@ record IngressDiagnostics(
         : check.failed("The ingress does not respond on port " + httpsPort + ".", remedy);
   }
 
-  /** Docker accepts connections to a published port even if the container does not. */
   private boolean respondsToHttp(InetAddress address) {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address, httpPort), TIMEOUT_MILLIS);
-      socket.setSoTimeout(TIMEOUT_MILLIS);
-      socket
-          .getOutputStream()
-          .write("HEAD / HTTP/1.1\r\nHost: doctor.invalid\r\n\r\n".getBytes(UTF_8));
-      return new String(socket.getInputStream().readNBytes(5), UTF_8).equals("HTTP/");
-    } catch (IOException e) {
-      return false;
-    }
+    return HttpProbe.respondsToHttp(new InetSocketAddress(address, httpPort));
   }
 
   /**

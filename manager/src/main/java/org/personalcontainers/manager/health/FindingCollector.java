@@ -30,7 +30,8 @@ final class FindingCollector {
       String remedy,
       EventSubject... affected) {
     if (!has(subject, code)) {
-      findings.add(new Finding(code, severity, subject, now, message, remedy, List.of(affected)));
+      findings.add(
+          new Finding(code, severity, subject, now, message, remedy, List.of(affected), true));
     }
   }
 
@@ -50,7 +51,8 @@ final class FindingCollector {
                         cause.since(),
                         cause.message() + " " + sentence,
                         cause.remedy(),
-                        Stream.concat(cause.affected().stream(), Stream.of(affected)).toList())));
+                        Stream.concat(cause.affected().stream(), Stream.of(affected)).toList(),
+                        true)));
   }
 
   /** Returns whether any subject has one of these codes. */
@@ -73,6 +75,7 @@ final class FindingCollector {
         || has(
             EventSubject.node(node),
             FindingCode.NODE_UNREACHABLE,
+            FindingCode.AGENT_UNRESPONSIVE,
             FindingCode.NODE_IDENTITY_LOST,
             FindingCode.PORT_BLOCKED,
             FindingCode.NETWORK_PARTITION,

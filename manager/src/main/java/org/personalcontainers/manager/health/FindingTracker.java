@@ -66,42 +66,44 @@ final class FindingTracker {
   }
 
   /**
-   * Returns the conditions to show in a status. A short delay never makes the cluster look healthy
-   * while it is recovering, or while the tracker is not updated: then the first condition, which is
-   * the most likely cause, is shown at once.
+   * Returns the conditions to show in a status, also those that have not lasted for their delay. A
+   * condition that is normal at first is shown only to keep the cluster from looking healthy while
+   * it is recovering, or while the tracker is not updated.
    */
   synchronized List<Finding> visible(List<Finding> conditions, Instant now) {
     List<TrackedFinding> all = conditions.stream().map(found -> track(found, now)).toList();
-    List<Finding> open =
-        all.stream().filter(TrackedFinding::open).map(TrackedFinding::finding).toList();
-    boolean outdated = now.isAfter(updated.plus(Duration.ofMinutes(1)));
-    if (!(recovering || outdated) || !isHealthy(open)) {
-      return open;
+    List<Finding> shown = new ArrayList<>();
+    for (TrackedFinding found : all) {
+      Finding finding = found.open() ? found.finding() : unconfirmed(found.finding());
+      if ((found.open() || !found.finding().code().isNormalAtFirst())
+          && shown.stream().noneMatch(finding::isSameAs)) {
+        shown.add(finding);
+      }
     }
-    Optional<FindingCode> cause =
-        conditions.stream()
-            .filter(found -> found.severity() != Severity.INFO && isShort(found.code().delay()))
-            .map(Finding::code)
-            .findFirst();
-    return all.stream()
-        .filter(found -> found.open() || cause.equals(Optional.of(found.finding().code())))
-        .map(found -> found.open() ? found.finding() : unconfirmed(found.finding()))
-        .distinct()
-        .toList();
+    if ((recovering || now.isAfter(updated.plus(Duration.ofMinutes(1)))) && isHealthy(shown)) {
+      all.stream()
+          .map(TrackedFinding::finding)
+          .filter(found -> found.severity() != Severity.INFO && isShort(found.code().delay()))
+          .findFirst()
+          .ifPresent(found -> shown.add(unconfirmed(found)));
+    }
+    return shown;
   }
 
   /** Nodes notice a dead peer at different times, which briefly looks like a network fault. */
   private static Finding unconfirmed(Finding condition) {
-    return condition.code() == FindingCode.NETWORK_PARTITION
-            || condition.code() == FindingCode.PORT_BLOCKED
-        ? new Finding(
-            FindingCode.HEALTH_UNKNOWN,
-            Severity.WARNING,
-            EventSubject.CLUSTER,
-            condition.since(),
-            "Some connections between nodes have failed, and the cause is not known yet.",
-            "Wait 30 seconds, then run: pcctl cluster status")
-        : condition;
+    Finding shown =
+        condition.code() == FindingCode.NETWORK_PARTITION
+                || condition.code() == FindingCode.PORT_BLOCKED
+            ? new Finding(
+                FindingCode.HEALTH_UNKNOWN,
+                Severity.WARNING,
+                EventSubject.CLUSTER,
+                condition.since(),
+                "Some connections between nodes have failed, and the cause is not known yet.",
+                "Wait 30 seconds, then run: pcctl cluster status")
+            : condition;
+    return shown.asUnconfirmed();
   }
 
   /** A longer delay belongs to a condition that is normal for a while, such as an image pull. */

@@ -46,6 +46,7 @@ final class HealthChecks {
           new ServiceHealthCheck(),
           new CertificateHealthCheck(),
           new IngressHealthCheck(),
+          new RequestPathHealthCheck(),
 
           // Alerts
           new AlertHealthCheck(),

@@ -26,6 +26,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  * @param status the managers, and the work that the reconciler cannot do
  * @param nodes the latest report of each agent that responded
  * @param documents the contents of the store
+ * @param failedRequests the ingress nodes and routes whose last probe failed
  * @param open the findings that the previous evaluation reported
  */
 record HealthInput(
@@ -37,6 +38,7 @@ record HealthInput(
     LeaderProblems problems,
     SortedMap<NodeName, NodeReport> nodes,
     SortedMap<DocumentName, StoredDocument> documents,
+    List<RequestPathProber.Failure> failedRequests,
     List<Finding> open) {
   /**
    * The response of an agent.
@@ -48,6 +50,12 @@ record HealthInput(
 
   boolean isOpen(FindingCode code, EventSubject subject) {
     return open.stream().anyMatch(it -> it.code() == code && it.subject().equals(subject));
+  }
+
+  /** Returns whether the node has a current observation. */
+  boolean isReady(NodeName node) {
+    return status.nodes().stream()
+        .anyMatch(it -> it.name().equals(node) && it.state() == ClusterStatus.NodeState.READY);
   }
 
   Optional<MachineHealth> machine(NodeName node) {

@@ -27,6 +27,7 @@ import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.agents.AgentSource;
+import org.personalcontainers.manager.agents.IngressClient;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.ApiException;
 import org.personalcontainers.manager.cluster.ClusterAccess;
@@ -35,6 +36,7 @@ import org.personalcontainers.manager.reconciler.ClusterState;
 import org.personalcontainers.manager.reconciler.InternalErrors;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
 import org.personalcontainers.manager.status.LeaderProblems;
+import org.personalcontainers.manager.status.ManagerView;
 import org.personalcontainers.manager.status.StatusView;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.RaftRole;
@@ -46,7 +48,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  * and for each status request. Only the periodic evaluation opens and closes findings. Thread-safe.
  */
 public final class HealthMonitor implements AutoCloseable {
-  private static final Duration INTERVAL = Duration.ofSeconds(12);
+  private static final Duration INTERVAL = Duration.ofSeconds(15);
 
   /** The interval while a finding is about to open, or a leader has not observed the nodes yet. */
   private static final Duration SHORT_INTERVAL = Duration.ofSeconds(4);
@@ -64,9 +66,11 @@ public final class HealthMonitor implements AutoCloseable {
   private final ClusterAccess cluster;
   private final NodeName self;
   private final NodeHealthPoller poller;
+  private final RequestPathProber prober;
   private final Runnable wakeReconciler;
   private final List<HealthListener> listeners = new CopyOnWriteArrayList<>();
   private final HealRateTracker healRates = new HealRateTracker();
+  private final LastKnownFacts lastKnown = new LastKnownFacts();
   private volatile Optional<PeriodicTask> task = Optional.empty();
   private volatile Optional<HealthReport> latest = Optional.empty();
   private volatile Instant refreshed = Instant.MIN;
@@ -89,11 +93,13 @@ public final class HealthMonitor implements AutoCloseable {
       ApiContext context,
       NodeName self,
       Function<NodeSpec, AgentSource<NodeHealth>> connector,
+      IngressClient ingress,
       Runnable wakeReconciler) {
     this.context = context;
     this.cluster = context.cluster();
     this.self = self;
     this.poller = new NodeHealthPoller(connector, context.clock());
+    this.prober = new RequestPathProber(ingress, context.clock(), Thread::startVirtualThread);
     this.wakeReconciler = wakeReconciler;
   }
 
@@ -133,6 +139,7 @@ public final class HealthMonitor implements AutoCloseable {
         role instanceof RaftRole.Follower ? Optional.empty() : cluster.state();
     if (state.isEmpty()) {
       reset();
+      cluster.peers().cachedObservations().ifPresent(cached -> lastKnown.remember(cached, now()));
       return SHORT_INTERVAL;
     }
     boolean leader = role instanceof RaftRole.Leader;
@@ -155,7 +162,8 @@ public final class HealthMonitor implements AutoCloseable {
       announceQuorumLoss(report);
     }
     listeners.forEach(listener -> listener.onReport(report, leader));
-    return tracker.hasPending() ? SHORT_INTERVAL : INTERVAL;
+    boolean isRetrying = prober.failures().stream().anyMatch(failure -> !failure.isLasting());
+    return tracker.hasPending() || isRetrying ? SHORT_INTERVAL : INTERVAL;
   }
 
   /**
@@ -204,9 +212,13 @@ public final class HealthMonitor implements AutoCloseable {
   private Conditions periodicConditions(FindingTracker tracker, boolean leader) {
     Finding unknown;
     try {
-      ClusterSnapshot snapshot = context.snapshot();
+      ClusterSnapshot snapshot = snapshot();
       if (!leader || isCurrent(snapshot) || cluster.stallReason().isPresent()) {
-        return new Conditions(evaluate(snapshot, status(snapshot), tracker), true);
+        HealthInput input = input(snapshot, tracker);
+        if (leader) {
+          prober.startRound(input);
+        }
+        return new Conditions(evaluate(input), true);
       }
       unknown = notObserved();
     } catch (ApiException e) {
@@ -240,29 +252,60 @@ public final class HealthMonitor implements AutoCloseable {
             .formatted(self));
   }
 
-  private ClusterStatus status(ClusterSnapshot snapshot) {
-    return new StatusView(cluster, self).of(snapshot, context.leader(self));
+  /**
+   * Returns the snapshot to display, which has the last known facts of slow nodes. Without a
+   * leader, timeouts are a consequence of the lost quorum, and are displayed as they are.
+   */
+  public ClusterSnapshot snapshot() {
+    ClusterSnapshot observed = context.snapshot();
+    return cluster.raftRole() instanceof RaftRole.NoLeader
+        ? observed
+        : lastKnown.fill(observed, node -> isBusy(node, observed), now());
   }
 
-  private List<Finding> evaluate(
-      ClusterSnapshot snapshot, ClusterStatus status, FindingTracker tracker) {
-    HealthInput input = input(snapshot, status, tracker);
+  /** Like {@link #snapshot}, but first checks for up to a second that slow nodes still respond. */
+  public ClusterSnapshot verifiedSnapshot() throws InterruptedException {
+    ClusterSnapshot snapshot = snapshot();
+    if (snapshot.slow().isEmpty() || polledRecently()) {
+      return snapshot;
+    }
+    poll(snapshot);
+    return snapshot();
+  }
+
+  /**
+   * A busy agent can miss a few polls, while Raft or the swarm still receives the node's
+   * heartbeats.
+   */
+  private boolean isBusy(NodeName node, ClusterSnapshot observed) {
+    boolean isRunning =
+        new ManagerView(cluster, self)
+                .all().stream()
+                    .anyMatch(
+                        manager ->
+                            manager.node().equals(node)
+                                && manager.state() != ClusterStatus.ManagerState.UNREACHABLE)
+            || NodeHealthCheck.isReadyInSwarm(node, observed.input());
+    return poller.responds(node) || (isRunning && !poller.hasStopped(node));
+  }
+
+  private List<Finding> evaluate(HealthInput input) {
     VolumeState.all(input)
         .forEach(volume -> healRates.update(volume.name(), input.now(), volume.pendingFiles()));
     return HealthChecks.evaluate(input);
   }
 
-  private HealthInput input(
-      ClusterSnapshot snapshot, ClusterStatus status, FindingTracker tracker) {
+  private HealthInput input(ClusterSnapshot snapshot, FindingTracker tracker) {
     return new HealthInput(
         now(),
         self,
         snapshot.input(),
         snapshot.plan(),
-        status,
+        new StatusView(cluster, self).of(snapshot, context.leader(self)),
         LeaderProblems.of(snapshot.input(), cluster, self),
         poller.reports(snapshot.input()),
         cluster.documents(),
+        prober.failures(),
         tracker.open());
   }
 
@@ -271,7 +314,7 @@ public final class HealthMonitor implements AutoCloseable {
     if (!polledRecently()) {
       poll(snapshot);
     }
-    HealthInput input = input(snapshot, status(snapshot), tracker(cluster.raftRole()));
+    HealthInput input = input(snapshot, tracker(cluster.raftRole()));
     return new VolumeStatusView(input, reportWithoutPolling(snapshot), healRates).all();
   }
 
@@ -303,10 +346,10 @@ public final class HealthMonitor implements AutoCloseable {
   /** Returns the health from the snapshot and the agents' latest reports. Does not block. */
   public HealthReport reportWithoutPolling(ClusterSnapshot snapshot) {
     FindingTracker tracker = tracker(cluster.raftRole());
-    List<Finding> conditions = evaluate(snapshot, status(snapshot), tracker);
+    List<Finding> conditions = evaluate(input(snapshot, tracker));
     List<Finding> findings = new ArrayList<>(tracker.visible(conditions, now()));
     if (!isCurrent(snapshot) && FindingTracker.isHealthy(findings)) {
-      findings.add(notObserved());
+      findings.add(notObserved().asUnconfirmed());
     }
     return HealthReport.of(now(), findings);
   }
@@ -333,6 +376,7 @@ public final class HealthMonitor implements AutoCloseable {
     session = Optional.empty();
     latest = Optional.empty();
     passOutdated = false;
+    prober.clear();
     poller.retain(Map.of());
   }
 

@@ -32,7 +32,7 @@ final class IdentityHealthCheck implements HealthCheck {
     return input.status().managers().stream().allMatch(manager -> manager.node().equals(node))
         ? "It is the only manager, so do not delete /var/lib/personal-containers/manager, the only copy of the cluster's state. Restore /var/lib/personal-containers/identity on %s from a backup, and reboot it."
             .formatted(node)
-        : "If the agent's log on %s shows the same key, run: pcctl node replace %s"
-            .formatted(node, node);
+        : "%s\nIf the agent's log on %s shows the same key, run: pcctl node replace %s"
+            .formatted(NodeHealthCheck.describeOnlyCopies(node, input), node, node);
   }
 }

@@ -136,9 +136,13 @@ final class NetworkHealthCheck implements HealthCheck {
     for (Link link : links) {
       NetworkHealth target = reports.get(link.to());
       for (ClusterPort port : link.peer().blocked()) {
+        // A frozen agent answers no UDP probe, and its port drops connections once its queue is
+        // full.
+        boolean agentWorks = link.peer().agentResponds() || input.isReady(link.to());
         boolean conclusive =
             port.protocol() == ClusterPort.Protocol.TCP
-                || (target != null && target.answersUdpProbes());
+                ? agentWorks || !port.equals(ClusterPort.AGENT)
+                : agentWorks && target != null && target.answersUdpProbes();
         if (conclusive && !isJoining(input, link)) {
           blocked.computeIfAbsent(port, _ -> new ArrayList<>()).add(link);
         }

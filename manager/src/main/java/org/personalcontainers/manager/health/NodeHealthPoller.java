@@ -27,6 +27,9 @@ final class NodeHealthPoller {
   /** A report outlasts two failed polls, so that one slow response does not hide a finding. */
   private static final Duration MAX_AGE = Duration.ofSeconds(45);
 
+  /** How long the polls of a busy agent can time out. */
+  static final Duration MAX_PAUSE = Duration.ofSeconds(20);
+
   private final Function<NodeSpec, AgentSource<NodeHealth>> connector;
   private final InstantSource clock;
   private final Map<NodeName, PolledNode> nodes = new TreeMap<>();
@@ -37,6 +40,10 @@ final class NodeHealthPoller {
     final AgentSource<NodeHealth> source;
     Optional<HealthInput.NodeReport> report = Optional.empty();
     boolean failed;
+
+    /** The start of the first failed poll, unless a poll failed at once. */
+    Optional<Instant> timingOutSince = Optional.empty();
+
     boolean polling;
 
     PolledNode(IpAddress address, AgentSource<NodeHealth> source) {
@@ -88,6 +95,10 @@ final class NodeHealthPoller {
       }
     } catch (IOException | RuntimeException e) {
       synchronized (this) {
+        boolean timedOut =
+            !clock.instant().isBefore(requested.plus(AgentSource.TIMEOUT.dividedBy(2)));
+        node.timingOutSince =
+            (node.failed ? node.timingOutSince : Optional.of(requested)).filter(_ -> timedOut);
         node.failed = true;
       }
     } finally {
@@ -110,6 +121,22 @@ final class NodeHealthPoller {
                 .filter(_ -> !node.failed || cluster.status(name).isPresent())
                 .ifPresent(report -> reports.put(name, report)));
     return reports;
+  }
+
+  /** Returns whether the node responded to its last poll. */
+  synchronized boolean responds(NodeName name) {
+    PolledNode node = nodes.get(name);
+    return node != null && !node.failed && node.report.isPresent();
+  }
+
+  /** Returns whether the agent rejects connections, or has timed out for longer than a busy one. */
+  synchronized boolean hasStopped(NodeName name) {
+    PolledNode node = nodes.get(name);
+    return node != null
+        && node.failed
+        && node.timingOutSince
+            .filter(since -> since.plus(MAX_PAUSE).isAfter(clock.instant()))
+            .isEmpty();
   }
 
   /** Returns the nodes whose last poll failed. */

@@ -35,6 +35,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
   /** The findings that make the state of other nodes and of the whole cluster unknown too. */
   private static final FindingCode[] OUTAGES = {
     FindingCode.NODE_UNREACHABLE,
+    FindingCode.AGENT_UNRESPONSIVE,
     FindingCode.NODE_IDENTITY_LOST,
     FindingCode.PORT_BLOCKED,
     FindingCode.NETWORK_PARTITION,

@@ -16,7 +16,12 @@ final class SwarmHealthCheck implements HealthCheck {
 
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    if (findings.has(FindingCode.QUORUM_LOST)) {
+    // Only the agents on manager nodes report the swarm.
+    boolean hasNoReporter =
+        findings.has(FindingCode.AGENT_UNRESPONSIVE)
+            && input.status().managers().stream()
+                .allMatch(manager -> input.cluster().status(manager.node()).isEmpty());
+    if (findings.has(FindingCode.QUORUM_LOST) || hasNoReporter) {
       return;
     }
     boolean networkFails = findings.has(FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION);

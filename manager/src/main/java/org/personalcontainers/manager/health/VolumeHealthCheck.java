@@ -141,6 +141,13 @@ final class VolumeHealthCheck implements HealthCheck {
                   volume.bricks().size(),
                   VolumeState.join(down)));
     }
+    int configured = volume.spec().replicas() + (volume.spec().arbiter().isPresent() ? 1 : 0);
+    int complete = volume.completeBricks().size();
+    // A cluster that is still too small for its replicas gets advice instead.
+    if (complete < configured && configured <= volume.input().cluster().spec().nodes().size()) {
+      problems.add(
+          "only %d of the %d bricks in cluster.yml are complete".formatted(complete, configured));
+    }
     List<NodeName> withoutDaemon =
         volume.bricks().stream()
             .map(BrickLocation::node)
@@ -174,7 +181,7 @@ final class VolumeHealthCheck implements HealthCheck {
           "Volume \"%s\" is degraded: %s.".formatted(volume.name(), String.join("; ", problems)),
           onlyHealing
               ? "Gluster heals files automatically. Do not power off a node until it has finished."
-              : "Do not power off another node. The cluster restarts stopped processes. If this"
+              : "Do not power off another node. The cluster restarts stopped processes and fills new bricks. If this"
                   + " persists, run: pcctl cluster plan");
     }
   }

@@ -58,6 +58,25 @@ record VolumeState(
     return input.cluster().ledger().volumes().get(name()) instanceof VolumeRecord.Local;
   }
 
+  /** Returns the bricks that have all files, apart from those that are pending heal. */
+  List<BrickLocation> completeBricks() {
+    return input.cluster().ledger().volumes().get(name()) instanceof VolumeRecord.Created created
+        ? bricks.stream().filter(created.brickChanges()::isTrusted).toList()
+        : List.of();
+  }
+
+  /** Returns whether no other node has the files that this node stores. An arbiter has none. */
+  boolean hasOnlyCopyOn(NodeName node) {
+    if (input.cluster().ledger().volumes().get(name()) instanceof VolumeRecord.Local local) {
+      return local.created().containsKey(node);
+    }
+    return completeBricks().stream()
+        .map(BrickLocation::node)
+        .filter(holder -> !spec.arbiter().equals(Optional.of(holder)))
+        .toList()
+        .equals(List.of(node));
+  }
+
   /** Returns whether all nodes that report the volume agree on this state. */
   boolean is(GlusterVolume.State state) {
     return !views.isEmpty() && views.stream().allMatch(view -> view.state() == state);

@@ -30,7 +30,7 @@ record VolumeStatusView(HealthInput input, HealthReport report, HealRateTracker 
           .filter(state -> state.name().equals(volume.name()))
           .forEach(state -> items.add(item(volume, state)));
     }
-    return new VolumeStatusList(report.time(), items);
+    return new VolumeStatusList(report.time(), items, Optional.empty());
   }
 
   private VolumeStatusList.Item item(VolumeList.Volume volume, VolumeState state) {
@@ -103,6 +103,8 @@ record VolumeStatusView(HealthInput input, HealthReport report, HealRateTracker 
         readOnly > 0
             || state.pendingFiles() > 0
             || state.bricks().stream().anyMatch(state::isDown)
+            || volume.mounts().stream()
+                .anyMatch(mount -> mount.state() == VolumeList.MountState.UNREACHABLE)
             || findings.stream().anyMatch(finding -> finding.severity() != Severity.INFO);
     return degraded ? Health.DEGRADED : Health.HEALTHY;
   }

@@ -14,6 +14,7 @@ import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.agents.AgentConnector;
 import org.personalcontainers.manager.agents.AgentSource;
+import org.personalcontainers.manager.agents.IngressClient;
 import org.personalcontainers.manager.agents.ReadOnlyObserver;
 import org.personalcontainers.manager.alerts.AlertController;
 import org.personalcontainers.manager.certificates.AcmeGateway;
@@ -170,6 +171,7 @@ final class ClusterRuntime implements AutoCloseable {
             context,
             identity.node(),
             node -> AgentSource.of(connector.connect(node), AgentEndpoints.GET_HEALTH),
+            IngressClient.of(connector),
             reconciler::wake);
     monitor.addListener(alerts);
     monitor.addListener(

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.stack;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +15,6 @@ import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -24,10 +22,9 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.core.step.SwarmStep;
-import org.personalcontainers.manager.agents.AgentConnector;
+import org.personalcontainers.manager.agents.IngressClient;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
-import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.HttpProbe;
 
 /**
@@ -42,7 +39,6 @@ public final class HealthGateController {
 
   private static final Duration IDLE_INTERVAL = Duration.ofMinutes(10);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
-  private static final int HTTPS_PORT = 443;
 
   private final ApiContext context;
   private final Timing timing;
@@ -104,23 +100,9 @@ public final class HealthGateController {
 
   /** Starts a controller on its own thread. */
   public static PeriodicTask start(ApiContext context, Consumer<String> log) {
-    Prober https =
-        (node, host, path) ->
-            new HttpProbe(new InetSocketAddress(node.address().value(), HTTPS_PORT), host, path)
-                .probe();
-    Prober internal =
-        (node, host, path) -> {
-          var call =
-              AgentEndpoints.PROBE_INTERNAL_INGRESS
-                  .with(AgentEndpoints.HTTP_HOST, host)
-                  .with(AgentEndpoints.HTTP_PATH, path);
-          return context
-              .agents()
-              .trySend(node, call, AgentConnector.TIMEOUT)
-              .flatMap(ProbeResponse::status)
-              .map(OptionalInt::of)
-              .orElseGet(OptionalInt::empty);
-        };
+    IngressClient ingress = IngressClient.of(context.agents());
+    Prober https = (node, host, path) -> ingress.status(node, host, path, false);
+    Prober internal = (node, host, path) -> ingress.status(node, host, path, true);
     HealthGateController controller =
         new HealthGateController(
             context, Timing.DEFAULT, https, internal, Thread::startVirtualThread);

@@ -22,7 +22,7 @@ import org.personalcontainers.transport.http.HttpProbe;
  * @param port the container port that the ingress forwards to
  * @param internal whether the host name is on the internal entry point
  */
-record IngressCheck(
+public record IngressCheck(
     ServiceName service, String host, Optional<String> healthPath, String port, boolean internal) {
   /** Returned by an ingress that has no route yet, or by another web server. */
   private static final int NOT_FOUND = 404;
@@ -50,7 +50,7 @@ record IngressCheck(
   }
 
   /** Returns empty if a request for the health path might not reach the checked port. */
-  private static Optional<IngressCheck> of(ServiceName service, SortedMap<String, String> labels) {
+  public static Optional<IngressCheck> of(ServiceName service, SortedMap<String, String> labels) {
     List<String> ports = values(labels, ".loadbalancer.server.port");
     if (ports.size() > 1
         || !values(labels, ".loadbalancer.healthcheck.port").isEmpty()

@@ -13,11 +13,11 @@ import org.personalcontainers.manager.store.RaftRole;
  *
  * @param self this manager's node
  */
-record ManagerView(ClusterAccess cluster, NodeName self) {
+public record ManagerView(ClusterAccess cluster, NodeName self) {
   /** The leader sends several heartbeats per second. This matches the election timeout. */
   private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(4);
 
-  List<ClusterStatus.Manager> all() {
+  public List<ClusterStatus.Manager> all() {
     return cluster.raftMembers().stream()
         .map(member -> new ClusterStatus.Manager(member, status(member)))
         .toList();

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.status;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +39,16 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
 
   /** Marks observations cached from another manager, because they may be outdated. */
   List<ClusterStatus.Node> withSource(ClusterSnapshot snapshot) {
-    List<ClusterStatus.Node> nodes = all();
+    List<ClusterStatus.Node> nodes = all().stream().map(node -> withAge(node, snapshot)).toList();
     return snapshot
         .cached()
         .map(cached -> nodes.stream().map(node -> withSource(node, cached.source())).toList())
         .orElse(nodes);
+  }
+
+  private static ClusterStatus.Node withAge(ClusterStatus.Node node, ClusterSnapshot snapshot) {
+    Duration age = snapshot.slow().get(node.name());
+    return age == null ? node : node.asSlow(age.toSeconds());
   }
 
   private static ClusterStatus.Node withSource(ClusterStatus.Node node, NodeName source) {
@@ -96,7 +102,8 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
         Optional.of(member.map(SwarmNode::availability).orElse(node.availability())),
         input.status(node.name()).flatMap(NodeStatus::engineVersion),
         labels,
-        runningSteps(node.name()));
+        runningSteps(node.name()),
+        Optional.empty());
   }
 
   /** An unreachable node does not report its swarm ID, so it is looked up by its host name. */
@@ -118,7 +125,8 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
         Optional.of(member.availability()),
         Optional.empty(),
         labels(member),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** Omits the internal label that only the planner reads. */
@@ -143,8 +151,7 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
   private Observation observation(NodeName node) {
     return input
         .observations()
-        .getOrDefault(
-            node, new Observation.Unreachable("not observed yet", java.time.Duration.ZERO));
+        .getOrDefault(node, new Observation.Unreachable("not observed yet", Duration.ZERO));
   }
 
   /**

@@ -144,9 +144,12 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
 
   /** Also removes the error of an unreachable node, which can differ between attempts. */
   private static ClusterStatus.Node withoutVolatileFields(ClusterStatus.Node node) {
-    return node.with(
-        node.state() == ClusterStatus.NodeState.UNREACHABLE ? "" : node.note(),
-        node.activities().stream().map(job -> new ClusterStatus.Activity(job.text(), 0)).toList());
+    return (node.ageSeconds().isPresent() ? node.asSlow(0) : node)
+        .with(
+            node.state() == ClusterStatus.NodeState.UNREACHABLE ? "" : node.note(),
+            node.activities().stream()
+                .map(job -> new ClusterStatus.Activity(job.text(), 0))
+                .toList());
   }
 
   private static String hash(String text) {

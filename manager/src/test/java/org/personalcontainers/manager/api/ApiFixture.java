@@ -34,6 +34,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.agents.FakeAgents;
 import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.cluster.FakeIngressClient;
 import org.personalcontainers.manager.cluster.ReconcileRecorder;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.health.HealthMonitor;
@@ -61,6 +62,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
   private final ClusterCa ca = ClusterCa.create(new ClusterId("c1"));
   private final UsageMonitor usage;
   private final HealthMonitor health;
+  private final FakeIngressClient probedIngress = new FakeIngressClient();
   private final Map<NodeName, FakeUsageSource> usageSources = new ConcurrentHashMap<>();
   private volatile Instant now = Instant.now();
   private final EventLog eventLog = new EventLog(PI1, () -> now);
@@ -89,7 +91,8 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             Duration.ZERO,
             () -> now);
     this.health =
-        new HealthMonitor(context(), PI1, node -> () -> nodeHealth(node.name()), () -> {});
+        new HealthMonitor(
+            context(), PI1, node -> () -> nodeHealth(node.name()), probedIngress, () -> {});
     HealthGateController gate =
         healthGate(
             new HealthGateController.Timing(
@@ -189,6 +192,11 @@ public final class ApiFixture implements Admissions, JoinKeyService {
         Fact.unknown(NodeHealth.NOT_MEASURED_YET),
         Fact.unknown(NodeHealth.NOT_MEASURED_YET),
         Fact.unknown(NodeHealth.NOT_MEASURED_YET));
+  }
+
+  /** Returns the ingress that the health monitor sends its probes to. */
+  public FakeIngressClient probedIngress() {
+    return probedIngress;
   }
 
   public HealthMonitor health() {

@@ -379,7 +379,7 @@ public final class StackApiFixture {
         List.of(new DocumentWrite.Put(name, DocumentWrite.ABSENT, DocumentContent.of(filler))));
   }
 
-  private ServerResponse call(String method, String path, byte[] body) throws InterruptedException {
+  public ServerResponse call(String method, String path, byte[] body) throws InterruptedException {
     return call(method, RequestTarget.of(path), body);
   }
 

@@ -6,6 +6,7 @@ import static org.personalcontainers.manager.store.Eventually.eventually;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterStatus;
@@ -50,8 +51,8 @@ class StatusApiTest {
     ClusterStatus second =
         read(ClusterStatus.class, pending.get(15, java.util.concurrent.TimeUnit.SECONDS));
     assertNotEquals(first.hash(), second.hash());
-    assertEquals(ClusterStatus.NodeState.UNREACHABLE, second.nodes().get(1).state());
-    assertEquals("no route", second.nodes().get(1).note());
+    assertEquals(ClusterStatus.NodeState.SLOW, second.nodes().get(1).state());
+    assertEquals(Optional.of(0L), second.nodes().get(1).ageSeconds());
   }
 
   /** Otherwise a client that waits for a stable status would wait forever. */

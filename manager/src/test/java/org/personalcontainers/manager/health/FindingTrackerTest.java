@@ -14,6 +14,7 @@ import org.personalcontainers.core.health.Severity;
 
 class FindingTrackerTest {
   private final FindingTracker tracker = new FindingTracker(List.of(), NOW);
+  private List<Finding> shown = List.of();
 
   private List<FindingCode> visibleAfter(int seconds, FindingCode... codes) {
     Instant time = NOW.plusSeconds(seconds);
@@ -22,14 +23,28 @@ class FindingTrackerTest {
             .map(code -> new Finding(code, Severity.WARNING, EventSubject.CLUSTER, time, "", ""))
             .toList();
     tracker.update(conditions, time);
-    return tracker.visible(conditions, time).stream().map(Finding::code).toList();
+    shown = tracker.visible(conditions, time);
+    return shown.stream().map(Finding::code).toList();
   }
 
   @Test
-  void showsOnlyTheFirstUnconfirmedConditionWhileRecovering() {
-    assertEquals(
-        List.of(FindingCode.NODE_UNREACHABLE),
-        visibleAfter(0, FindingCode.NODE_UNREACHABLE, FindingCode.NODE_NOT_READY));
+  void showsNewProblemsAtOnceAndConfirmsThemLater() {
+    visibleAfter(0);
+    List<FindingCode> codes = List.of(FindingCode.NODE_UNREACHABLE, FindingCode.VOLUME_DEGRADED);
+
+    assertEquals(codes, visibleAfter(1, codes.toArray(FindingCode[]::new)));
+    assertEquals(List.of(), tracker.open());
+    assertEquals(codes, visibleAfter(11, codes.toArray(FindingCode[]::new)));
+    assertEquals(List.of(true, false), shown.stream().map(Finding::confirmed).toList());
+  }
+
+  @Test
+  void showsBlockedStepOfHealthyClusterOnlyAfterItsDelay() {
+    visibleAfter(0);
+    FindingCode blocked = FindingCode.RECONCILIATION_BLOCKED;
+
+    assertEquals(List.of(), visibleAfter(1, blocked));
+    assertEquals(List.of(blocked), visibleAfter(46, blocked));
   }
 
   @Test

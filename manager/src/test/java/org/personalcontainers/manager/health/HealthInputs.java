@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.MachineHealth;
@@ -20,6 +21,7 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
 import org.personalcontainers.manager.reconciler.ReconcilePass;
@@ -41,6 +43,8 @@ final class HealthInputs {
   private final FakeClusterAccess cluster;
   private final SortedMap<NodeName, HealthInput.NodeReport> nodes = new TreeMap<>();
   private final List<Finding> open = new ArrayList<>();
+  private Supplier<List<RequestPathProber.Failure>> failures = List::of;
+  private Instant now = NOW;
   private Optional<NodeName> leader = Optional.of(PI1);
 
   private HealthInputs(FakeClusterAccess cluster) {
@@ -89,6 +93,17 @@ final class HealthInputs {
     cluster.observe(node, new Observation.Unreachable(reason, Duration.ofMinutes(1)));
     nodes.remove(node);
     return managerUnreachable(node);
+  }
+
+  /** Only the node's agent does not respond. */
+  HealthInputs agentUnreachable(NodeName node) {
+    unreachable(node, "timed out");
+    return managerResponds(node);
+  }
+
+  HealthInputs managerResponds(NodeName node) {
+    setLastRaftResponse(node, Duration.ZERO);
+    return this;
   }
 
   HealthInputs managerUnreachable(NodeName node) {
@@ -166,10 +181,38 @@ final class HealthInputs {
     return this;
   }
 
+  /** Includes the current results of the prober. */
+  HealthInputs probedBy(RequestPathProber prober) {
+    failures = prober::failures;
+    return this;
+  }
+
+  HealthInputs at(Instant time) {
+    now = time;
+    return this;
+  }
+
+  /** Changes what the swarm managers report about a node. */
+  HealthInputs member(NodeName node, UnaryOperator<SwarmNode> change) {
+    return statuses(
+        status ->
+            status.withCluster(
+                status
+                    .cluster()
+                    .map(
+                        swarm ->
+                            swarm.withNode(
+                                change.apply(
+                                    swarm.nodes().values().stream()
+                                        .filter(member -> member.hostname().equals(node))
+                                        .findFirst()
+                                        .orElseThrow())))));
+  }
+
   HealthInput build() {
     ClusterSnapshot snapshot = ClusterSnapshot.of(pass());
     return new HealthInput(
-        NOW,
+        now,
         PI1,
         snapshot.input(),
         snapshot.plan(),
@@ -177,6 +220,7 @@ final class HealthInputs {
         LeaderProblems.of(snapshot.input(), cluster, PI1),
         new TreeMap<>(nodes),
         cluster.documents(),
+        failures.get(),
         List.copyOf(open));
   }
 

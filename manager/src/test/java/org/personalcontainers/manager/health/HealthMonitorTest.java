@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.manager.health.HealthInputs.PI1;
 import static org.personalcontainers.manager.health.HealthInputs.PI2;
@@ -23,6 +24,7 @@ import org.personalcontainers.manager.cluster.ApiContext;
 import org.personalcontainers.manager.cluster.CachedObservations;
 import org.personalcontainers.manager.cluster.ClusterSnapshot;
 import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.cluster.FakeIngressClient;
 import org.personalcontainers.manager.events.EventLog;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.MemberId;
@@ -44,7 +46,8 @@ class HealthMonitorTest {
 
   private HealthMonitor newMonitor() {
     HealthMonitor created =
-        new HealthMonitor(context, PI1, node -> () -> read(node), this::observe);
+        new HealthMonitor(
+            context, PI1, node -> () -> read(node), new FakeIngressClient(), this::observe);
     created.addListener((report, _) -> reports.add(report));
     return created;
   }
@@ -63,6 +66,11 @@ class HealthMonitorTest {
 
   /** A reconcile pass. */
   private void observe() {
+    if (agentResponds) {
+      inputs.managerResponds(PI2);
+    } else {
+      inputs.managerUnreachable(PI2);
+    }
     cluster.observe(
         PI2, agentResponds ? alive : new Observation.Unreachable("no route", Duration.ZERO));
   }
@@ -77,7 +85,7 @@ class HealthMonitorTest {
   }
 
   private List<String> status() throws InterruptedException {
-    return summary(monitor.report(context.snapshot()));
+    return summary(monitor.report(monitor.verifiedSnapshot()));
   }
 
   private List<String> eventTypes() {
@@ -92,12 +100,14 @@ class HealthMonitorTest {
   }
 
   @Test
-  void reportsNodeThatStopsRespondingAfterTheDelay() throws Exception {
+  void showsDeadNodeAtOnceAndRecordsItAfterTheDelay() throws Exception {
     runAfter(0);
     agentResponds = false;
     runAfter(12);
     Instant firstSeen = now;
-    assertEquals(List.of(), status());
+    assertEquals(List.of(DEAD_NODE), status());
+    assertFalse(monitor.report(monitor.snapshot()).findings().getFirst().confirmed());
+    assertEquals(List.of(), eventTypes());
     runAfter(12);
     assertEquals(List.of(DEAD_NODE), status());
     assertEquals(firstSeen, reports.getLast().findings().getFirst().since());

@@ -8,6 +8,7 @@ import static org.personalcontainers.manager.health.HealthInputs.PI1;
 import static org.personalcontainers.manager.health.HealthInputs.PI2;
 import static org.personalcontainers.manager.health.HealthInputs.PI3;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -58,6 +59,22 @@ class NetworkHealthCheckTest {
     inputs.unreachable(PI2).network(PI3, peers(reaches(PI2, AGENT)));
 
     assertEquals(List.of("PORT_BLOCKED node/pi2"), inputs.summary());
+  }
+
+  @Test
+  void frozenAgentWithFullConnectionQueueIsNoBlockedPort() {
+    List<ClusterPort> failed = new ArrayList<>(ClusterPort.ALL_UDP);
+    failed.add(AGENT);
+    inputs
+        .unreachable(PI2)
+        .network(PI3, peers(new Peer(PI2, Reachability.REACHABLE, failed, false)));
+
+    assertEquals(List.of("AGENT_UNRESPONSIVE node/pi2"), inputs.summary());
+  }
+
+  @Test
+  void probeFromBeforeAPowerCutDoesNotShowThatTheNodeRuns() {
+    assertEquals(List.of("NODE_UNREACHABLE node/pi2"), inputs.unreachable(PI2).summary());
   }
 
   @Test
@@ -142,10 +159,10 @@ class NetworkHealthCheckTest {
   }
 
   private static Peer reaches(NodeName node, ClusterPort... blocked) {
-    return new Peer(node, Reachability.REACHABLE, List.of(blocked));
+    return new Peer(node, Reachability.REACHABLE, List.of(blocked), true);
   }
 
   private static Peer fails(NodeName node, Reachability reachability) {
-    return new Peer(node, reachability, List.of());
+    return new Peer(node, reachability, List.of(), false);
   }
 }

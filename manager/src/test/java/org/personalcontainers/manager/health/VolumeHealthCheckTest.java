@@ -22,8 +22,11 @@ import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.health.StorageHealth.BrickHealth;
 import org.personalcontainers.core.health.StorageHealth.HealBacklog;
 import org.personalcontainers.core.health.StorageHealth.SplitBrain;
+import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.manager.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.status.VolumeView;
 
 class VolumeHealthCheckTest {
@@ -77,6 +80,28 @@ class VolumeHealthCheckTest {
     assertEquals(code, finding.code(), finding.message());
     assertEquals(severity, finding.severity().name());
     assertWording(folder + ": " + finding.message());
+  }
+
+  @Test
+  void volumeIsDegradedWhileABrickIsNotTrusted() {
+    HealthInputs inputs = HealthInputs.healthy();
+    BrickLocation brick = VolumeState.all(inputs.build()).getFirst().bricks().getLast();
+    inputs
+        .cluster()
+        .change(StateChangeRequest.writing(new LedgerEntry.BricksEmptied(DOCKER, List.of(brick))));
+
+    assertTrue(inputs.summary().contains("VOLUME_DEGRADED volume/docker"));
+  }
+
+  @Test
+  void volumeIsDegradedUntilItHasTheBricksOfTheSpec() {
+    HealthInputs inputs = HealthInputs.healthy();
+    BrickLocation brick = VolumeState.all(inputs.build()).getFirst().bricks().getLast();
+    inputs
+        .cluster()
+        .change(StateChangeRequest.writing(new LedgerEntry.BricksRemoved(DOCKER, List.of(brick))));
+
+    assertTrue(inputs.summary().contains("VOLUME_DEGRADED volume/docker"));
   }
 
   @Test
@@ -179,7 +204,8 @@ class VolumeHealthCheckTest {
             open.since(),
             open.message(),
             open.remedy(),
-            List.of(EventSubject.brick(HealthInputs.PI3, new HostPath(BRICK + "0"))));
+            List.of(EventSubject.brick(HealthInputs.PI3, new HostPath(BRICK + "0"))),
+            true);
     assertEquals(List.of(), listings(all, List.of(), 1).open(ofReplacedBrick).summary());
   }
 }

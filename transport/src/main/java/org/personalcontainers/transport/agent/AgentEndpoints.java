@@ -38,6 +38,7 @@ import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.DirectoryContents;
 import org.personalcontainers.core.status.DirectorySpace;
@@ -95,6 +96,8 @@ public final class AgentEndpoints {
       new ApiParameter<>("host", String.class, "Host header of the probe");
   public static final ApiParameter<String> HTTP_PATH =
       new ApiParameter<>("path", String.class, "Path of the probe");
+  public static final ApiParameter<IpAddress> ADDRESS =
+      new ApiParameter<>("address", IpAddress.class, "Address of the node to probe");
 
   // Reconciliation. AgentProtocol encodes observations and steps, because it tolerates other
   // versions.
@@ -171,6 +174,10 @@ public final class AgentEndpoints {
       declare("GET", "/v1/internal-ingress/probe", "Send a request to the internal entry point")
           .parameters(HTTP_HOST, HTTP_PATH)
           .returns(ProbeResponse.class);
+  public static final ApiEndpoint<NoBody, ProbeResponse.Ports> PROBE_INGRESS =
+      declare("GET", "/v1/ingress/probe", "Probe ports 80 and 443 of another node")
+          .parameters(ADDRESS)
+          .returns(ProbeResponse.Ports.class);
 
   // Storage
   public static final ApiEndpoint<NoBody, DockerVolumes> LIST_DOCKER_VOLUMES =

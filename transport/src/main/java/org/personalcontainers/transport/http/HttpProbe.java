@@ -1,5 +1,7 @@
 package org.personalcontainers.transport.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -52,6 +54,33 @@ public record HttpProbe(InetSocketAddress address, String name, String path) {
     } catch (IOException e) {
       return OptionalInt.empty();
     }
+  }
+
+  /**
+   * Returns whether a server responds to plain HTTP, which needs no TLS handshake. A connection
+   * alone proves nothing, because the kernel also accepts it for a frozen process.
+   */
+  public static boolean respondsToHttp(InetSocketAddress address) {
+    try (Socket socket = new Socket()) {
+      socket.connect(address, TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      socket
+          .getOutputStream()
+          .write("HEAD / HTTP/1.1\r\nHost: probe.invalid\r\n\r\n".getBytes(UTF_8));
+      return new String(socket.getInputStream().readNBytes(5), UTF_8).equals("HTTP/");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether an ingress responds on its HTTP port and listens on its HTTPS port. */
+  public static boolean isIngressUp(String host, int httpPort, int httpsPort) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(host, httpsPort), TIMEOUT_MILLIS);
+    } catch (IOException e) {
+      return false;
+    }
+    return respondsToHttp(new InetSocketAddress(host, httpPort));
   }
 
   private int requestStatus(Socket tls) throws IOException {
