@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.StepPayload;

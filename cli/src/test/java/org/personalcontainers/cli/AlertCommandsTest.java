@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.manager.alerts.WebhookReceiver;
+import org.personalcontainers.manager.monitoring.alerts.WebhookReceiver;
 
 /** Tests the alert commands against the real API. */
 final class AlertCommandsTest extends ShopStackFixture {

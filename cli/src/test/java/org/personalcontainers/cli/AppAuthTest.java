@@ -15,7 +15,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.manager.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /** Tests {@code pcctl app deploy --auth} against the real API. */
 final class AppAuthTest extends ShopStackFixture {

@@ -22,7 +22,7 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.transport.http.ServerResponse;

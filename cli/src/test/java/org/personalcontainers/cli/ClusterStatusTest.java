@@ -2,7 +2,7 @@ package org.personalcontainers.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.personalcontainers.manager.health.GoldenWording.assertWording;
+import static org.personalcontainers.manager.monitoring.health.GoldenWording.assertWording;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
-import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.transport.http.RequestHandler;
 
 final class ElectionRetryTest {

@@ -16,7 +16,7 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
-import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.transport.http.RequestHandler;
 
 /** Tests what a command prints between saving a change and the return of a frozen node. */

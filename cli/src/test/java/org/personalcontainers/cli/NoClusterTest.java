@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
-import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.transport.http.RequestHandler;
 
 /** Tests a manager that was started for a bootstrap that has not been confirmed. */

@@ -22,9 +22,9 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.cluster.FakeClusterAccess;
-import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerResponse;
 

@@ -3,7 +3,7 @@ package org.personalcontainers.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.personalcontainers.manager.health.GoldenWording.assertWording;
+import static org.personalcontainers.manager.monitoring.health.GoldenWording.assertWording;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,10 +40,10 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.manager.cluster.FakeClusterAccess;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.reconciler.StateChangeRequest;
-import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
 

@@ -29,7 +29,7 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.manager.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Tests bind mounts of local paths against the real API, with an agent that records the pieces. */
 final class RelativeBindMountTest extends ShopStackFixture {

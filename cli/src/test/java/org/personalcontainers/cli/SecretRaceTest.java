@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
-import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Tests concurrent changes to secrets and stacks, unreadable secrets and the size limit. */
 final class SecretRaceTest extends ShopStackFixture {

@@ -20,7 +20,7 @@ import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.TaskError;
-import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 
 /** A cluster for deploying a stack named shop. Planned steps take effect while a command waits. */
 abstract class ShopStackFixture {

@@ -27,7 +27,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.api.ApiFixture;
-import org.personalcontainers.manager.preview.PlanView;
+import org.personalcontainers.manager.control.preview.PlanView;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 

@@ -23,8 +23,8 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ServiceStatus;
-import org.personalcontainers.manager.stack.StackRepository;
-import org.personalcontainers.manager.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /** Tests ps, scale, restart, show, history and rollback against the real API. */
 class StackOperationCommandsTest extends ShopStackFixture {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.manager.cluster.FakeClusterAccess;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 
 /** Tests that the status explains why a cluster makes no progress. */
 final class StuckStepStatusTest {

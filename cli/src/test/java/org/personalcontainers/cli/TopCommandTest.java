@@ -16,7 +16,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.usage.FakeUsageSource;
+import org.personalcontainers.manager.monitoring.usage.FakeUsageSource;
 
 /** Tests {@code pcctl top} against the real API. */
 final class TopCommandTest extends ShopStackFixture {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.manager.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Tests what pcctl prints about the result of the leader's health check. */
 final class UnhealthyAppTest extends ShopStackFixture {

@@ -21,19 +21,7 @@ class TroubleshootingGuideTest {
   private static final Path PAGE = Path.of("../docs/troubleshooting.md");
   private static final List<String> SOURCES =
       List.of(
-          "../manager/src/main/java/org/personalcontainers/manager/api",
-          "../manager/src/main/java/org/personalcontainers/manager/certificates",
-          "../manager/src/main/java/org/personalcontainers/manager/cluster",
-          "../manager/src/main/java/org/personalcontainers/manager/events",
-          "../manager/src/main/java/org/personalcontainers/manager/node",
-          "../manager/src/main/java/org/personalcontainers/manager/preview",
-          "../manager/src/main/java/org/personalcontainers/manager/reconciler",
-          "../manager/src/main/java/org/personalcontainers/manager/secret",
-          "../manager/src/main/java/org/personalcontainers/manager/spec",
-          "../manager/src/main/java/org/personalcontainers/manager/stack",
-          "../manager/src/main/java/org/personalcontainers/manager/status",
-          "../manager/src/main/java/org/personalcontainers/manager/agents",
-          "../manager/src/main/java/org/personalcontainers/manager/planner",
+          "../manager/src/main/java",
           "../storage-gluster/src/main/java/org/personalcontainers/gluster/plan",
           "../agent/src/main/java/org/personalcontainers/agent/executor",
           "../agent/src/main/java/org/personalcontainers/agent/jobs");
@@ -93,7 +81,7 @@ class TroubleshootingGuideTest {
   private static List<String> operatorMessages() throws IOException {
     List<String> found = new ArrayList<>();
     for (String source : SOURCES) {
-      try (Stream<Path> files = Files.list(Path.of(source))) {
+      try (Stream<Path> files = Files.walk(Path.of(source))) {
         for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
           String code = Files.readString(file);
           collect(code, found);

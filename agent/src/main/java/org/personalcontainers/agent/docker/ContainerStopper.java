@@ -12,6 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.DockerResults;
+import org.personalcontainers.agent.docker.client.TaskListReader;
+import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
 
 /** Stops containers gracefully, and starts them again where Docker does not. */
 public final class ContainerStopper {

@@ -6,6 +6,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.DockerResults;
 
 /** Lists and restarts containers through the Docker API. */
 public final class DockerContainerClient implements LocalContainers {

@@ -16,7 +16,29 @@ import java.util.SortedMap;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.DockerInfoCache;
+import org.personalcontainers.agent.docker.client.DockerResults;
+import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
+import org.personalcontainers.agent.docker.registry.RegistryClient;
+import org.personalcontainers.agent.docker.stack.DockerStackDeployCommand;
+import org.personalcontainers.agent.docker.stack.LocalDataPlacement;
+import org.personalcontainers.agent.docker.stack.ServiceCredentials;
+import org.personalcontainers.agent.docker.stack.StackInspector;
+import org.personalcontainers.agent.docker.stack.StackOperations;
+import org.personalcontainers.agent.docker.swarm.CertificateValidityError;
+import org.personalcontainers.agent.docker.swarm.DockerNetworkMapper;
+import org.personalcontainers.agent.docker.swarm.DockerNetworkOperations;
+import org.personalcontainers.agent.docker.swarm.IncompleteSwarmInitDetector;
+import org.personalcontainers.agent.docker.swarm.JoiningNodeTracker;
+import org.personalcontainers.agent.docker.swarm.SwarmMembershipParser;
+import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
+import org.personalcontainers.agent.docker.swarm.SwarmNodeRemoval;
+import org.personalcontainers.agent.docker.swarm.SwarmQuorumRecovery;
+import org.personalcontainers.agent.docker.swarm.SwarmRaftPanicDetector;
+import org.personalcontainers.agent.docker.swarm.SwarmSettingsUpdater;
+import org.personalcontainers.agent.docker.swarm.UnderlayInterface;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.RegistryCredential;
@@ -332,21 +354,8 @@ public final class DockerEngine implements DockerDaemon {
     ObjectNode spec = SwarmNodeMapper.updatedSpec(node, change);
     return spec.equals(node.path("Spec"))
         ? new DaemonResult.Done()
-        : writeIfVersionMatches(
+        : SwarmSettingsUpdater.writeIfVersionMatches(
             node, version, () -> api.post("/nodes/" + member + "/update?version=" + version, spec));
-  }
-
-  /**
-   * Writes the object back only if the version that was read is the version that the step was
-   * planned for.
-   */
-  static DaemonResult writeIfVersionMatches(
-      JsonNode object, long version, Supplier<DockerApiResponse> write) {
-    long actual = SwarmNodeMapper.version(object);
-    return actual == version
-        ? DockerResults.from(write.get())
-        : new DaemonResult.Outdated(
-            "the swarm object is at version " + actual + ", expected " + version);
   }
 
   @Override

@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.DockerStreamCallback;
 import org.personalcontainers.core.status.NodeStatus;
 
 /**

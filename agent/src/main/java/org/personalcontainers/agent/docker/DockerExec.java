@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.OptionalInt;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.core.api.AgentExecRequest;
 import org.personalcontainers.core.api.ExecInput;
 import org.personalcontainers.core.api.ExecRequest;

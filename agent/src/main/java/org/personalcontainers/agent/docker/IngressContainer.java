@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InternalIngress;

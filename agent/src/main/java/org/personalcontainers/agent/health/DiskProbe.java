@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.agent.host.MountTable;
+import org.personalcontainers.agent.mount.MountTable;
 import org.personalcontainers.agent.usage.KernelFile;
 import org.personalcontainers.core.health.MachineHealth.Disk;
 import org.personalcontainers.core.health.MachineHealth.Inodes;

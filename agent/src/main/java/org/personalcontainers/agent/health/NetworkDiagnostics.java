@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.health.ClusterPort;
 import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.health.DiagnosticResult.Outcome;

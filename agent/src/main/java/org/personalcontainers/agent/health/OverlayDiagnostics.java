@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.health.OverlayProbeMain.Delivery;
 import org.personalcontainers.core.health.ClusterPort;
 import org.personalcontainers.core.health.DiagnosticResult;

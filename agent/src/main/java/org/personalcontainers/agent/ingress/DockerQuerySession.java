@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
-import org.personalcontainers.agent.docker.DockerApiClient;
-import org.personalcontainers.agent.docker.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.core.status.Fact;
 

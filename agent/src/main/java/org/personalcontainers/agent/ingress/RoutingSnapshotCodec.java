@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 
 /**
  * Encodes and decodes the snapshots that agents exchange. Received objects are filtered field by

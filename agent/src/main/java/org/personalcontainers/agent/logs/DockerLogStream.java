@@ -5,9 +5,9 @@ import com.github.dockerjava.api.model.StreamType;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
-import org.personalcontainers.agent.docker.DockerApiClient;
-import org.personalcontainers.agent.docker.DockerApiResponse;
-import org.personalcontainers.agent.docker.DockerStreamCallback;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.DockerStreamCallback;
 
 /** Joins the pieces in which docker-java delivers a log into lines. */
 final class DockerLogStream extends DockerStreamCallback<Frame> {

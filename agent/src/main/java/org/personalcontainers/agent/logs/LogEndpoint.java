@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
-import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.logs.LogBuffer.OverflowPolicy;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackLogs.Line;

@@ -12,7 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 
 /** Looks up the swarm nodes and tasks that a log request needs. */
 record LogSourceResolver(DockerApiClient api) {

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.agent.docker.DockerApiClient;
-import org.personalcontainers.agent.docker.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.status.UsageCounters;
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.agent.docker.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.status.UsageCounters;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;

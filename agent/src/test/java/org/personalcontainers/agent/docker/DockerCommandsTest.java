@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.docker.LocalContainers.Listing;
 import org.personalcontainers.agent.docker.LocalContainers.Operation;
 import org.personalcontainers.agent.docker.LocalContainers.RunningContainer;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.process.CommandRunner;

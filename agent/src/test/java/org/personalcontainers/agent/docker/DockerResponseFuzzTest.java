@@ -13,6 +13,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.TaskListReader;
+import org.personalcontainers.agent.docker.stack.SwarmStackService;
+import org.personalcontainers.agent.docker.stack.TaskErrors;
+import org.personalcontainers.agent.docker.swarm.DockerNetworkMapper;
+import org.personalcontainers.agent.docker.swarm.JoiningNodeTracker;
+import org.personalcontainers.agent.docker.swarm.SwarmMembershipParser;
+import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmMembership;
 

@@ -22,11 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.process.CommandRunner;
 
 /** A fake Docker daemon that returns stubbed responses byte for byte. */
-final class FakeDockerDaemon implements AutoCloseable {
-  static final String NO_RESPONSE = "never";
+public final class FakeDockerDaemon implements AutoCloseable {
+  public static final String NO_RESPONSE = "never";
 
   /** Generous, because a busy machine can delay either side for seconds. */
   static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -42,7 +43,7 @@ final class FakeDockerDaemon implements AutoCloseable {
   private final List<String> openStreams = new CopyOnWriteArrayList<>();
   private final Thread serverThread;
 
-  FakeDockerDaemon(Path socket) throws IOException {
+  public FakeDockerDaemon(Path socket) throws IOException {
     this.socket = socket;
     server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     server.bind(UnixDomainSocketAddress.of(socket));
@@ -50,21 +51,21 @@ final class FakeDockerDaemon implements AutoCloseable {
   }
 
   /** Returns a client with a timeout that is never reached. */
-  DockerApiClient client() {
+  public DockerApiClient client() {
     return new DockerApiClient(socket, TIMEOUT);
   }
 
-  DockerEngine docker(Path root, CommandRunner runner) {
+  public DockerEngine docker(Path root, CommandRunner runner) {
     return new DockerEngine(root, client(), TIMEOUT, runner, InstantSource.system());
   }
 
   /** Stubs a JSON response for a request such as "GET /info". */
-  FakeDockerDaemon stub(String request, int status, String json) {
+  public FakeDockerDaemon stub(String request, int status, String json) {
     return stubRaw(request, respond(status, json));
   }
 
   /** Stubs a response for the next matching request only. Later requests get the regular stub. */
-  FakeDockerDaemon stubOnce(String request, int status, String json) {
+  public FakeDockerDaemon stubOnce(String request, int status, String json) {
     onceResponses.put(request, respond(status, json));
     return this;
   }
@@ -74,7 +75,7 @@ final class FakeDockerDaemon implements AutoCloseable {
     return "HTTP/1.1 " + status + " Stub\r\nContent-Length: " + length + "\r\n\r\n" + json;
   }
 
-  FakeDockerDaemon stubRaw(String request, String bytes) {
+  public FakeDockerDaemon stubRaw(String request, String bytes) {
     responses.put(request, bytes);
     return this;
   }
@@ -85,17 +86,17 @@ final class FakeDockerDaemon implements AutoCloseable {
     responses.put(request, bytes);
   }
 
-  List<String> requests() {
+  public List<String> requests() {
     return List.copyOf(requests);
   }
 
   /** Returns the body of the last matching request. */
-  String body(String request) {
+  public String body(String request) {
     return bodies.getOrDefault(request, "");
   }
 
   /** Returns the decoded registry credential of a matching request, or an empty string. */
-  String registryAuth(String request) {
+  public String registryAuth(String request) {
     return registryAuths.getOrDefault(request, "");
   }
 

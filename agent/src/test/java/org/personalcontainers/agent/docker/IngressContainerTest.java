@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 
 class IngressContainerTest {
   private static final String CONTAINERS =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.agent.docker.stack.StackDaemonFixture;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;

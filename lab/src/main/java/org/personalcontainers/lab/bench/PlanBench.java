@@ -14,7 +14,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 import org.personalcontainers.core.plan.Plan;
-import org.personalcontainers.manager.planner.Planner;
+import org.personalcontainers.manager.control.planner.Planner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

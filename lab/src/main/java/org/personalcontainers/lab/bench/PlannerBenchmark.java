@@ -11,7 +11,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.manager.planner.Planner;
+import org.personalcontainers.manager.control.planner.Planner;
 
 /** The JMH benchmark of one planner pass over a drifted cluster. */
 @State(Scope.Benchmark)

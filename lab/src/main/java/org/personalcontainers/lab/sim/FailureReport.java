@@ -3,7 +3,7 @@ package org.personalcontainers.lab.sim;
 import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.lab.sim.Simulation.Result;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Formats a failure: its seed and the trace of the shortest scenario that fails the same way. */
 final class FailureReport {

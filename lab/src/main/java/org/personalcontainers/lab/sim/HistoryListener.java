@@ -8,8 +8,8 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.manager.reconciler.ReconcileListener;
-import org.personalcontainers.manager.reconciler.ReconcilePass;
+import org.personalcontainers.manager.control.reconciler.ReconcileListener;
+import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 
 /** Records one manager's reconcile events in the run's history. */
 final class HistoryListener implements ReconcileListener {

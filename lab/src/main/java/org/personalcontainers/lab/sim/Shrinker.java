@@ -2,7 +2,7 @@ package org.personalcontainers.lab.sim;
 
 import java.util.function.Predicate;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Removes events from a failing scenario until every remaining event is needed for the failure. */
 final class Shrinker {

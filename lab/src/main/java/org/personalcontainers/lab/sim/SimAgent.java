@@ -14,7 +14,7 @@ import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.manager.reconciler.ObserveResult;
+import org.personalcontainers.manager.control.reconciler.ObserveResult;
 
 /** A simulated agent. It observes its node, rejects stale fences and runs one job per lock. */
 final class SimAgent {

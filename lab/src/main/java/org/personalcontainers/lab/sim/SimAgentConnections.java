@@ -8,9 +8,9 @@ import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.manager.reconciler.AgentGateway;
-import org.personalcontainers.manager.reconciler.ObserveResult;
-import org.personalcontainers.manager.reconciler.ReconcilerClock;
+import org.personalcontainers.manager.control.reconciler.AgentGateway;
+import org.personalcontainers.manager.control.reconciler.ObserveResult;
+import org.personalcontainers.manager.control.reconciler.ReconcilerClock;
 
 /** One manager's connections to the agents, over the simulated network. */
 final class SimAgentConnections implements AgentGateway {

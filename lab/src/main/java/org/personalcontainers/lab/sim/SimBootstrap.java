@@ -8,7 +8,7 @@ import org.personalcontainers.core.ledger.StorageTlsRecord;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
 
 /**
  * One operator's attempts to bootstrap a cluster. Every node must grant the claim and persist the

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.plan.Plan;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.reconciler.ReconcilePass;
-import org.personalcontainers.manager.reconciler.ReconcileTiming;
-import org.personalcontainers.manager.reconciler.Reconciler;
-import org.personalcontainers.manager.reconciler.ReconcilerClock;
-import org.personalcontainers.manager.reconciler.ReconcilerDependencies;
-import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ReconcilePass;
+import org.personalcontainers.manager.control.reconciler.ReconcileTiming;
+import org.personalcontainers.manager.control.reconciler.Reconciler;
+import org.personalcontainers.manager.control.reconciler.ReconcilerClock;
+import org.personalcontainers.manager.control.reconciler.ReconcilerDependencies;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 
 /**
  * A simulated manager. It follows a leader, or starts an election when its election timer expires.

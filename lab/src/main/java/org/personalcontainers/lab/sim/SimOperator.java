@@ -19,9 +19,9 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.manager.history.ReplicationYamlEditor;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.spec.SpecUpdater;
+import org.personalcontainers.manager.cluster.spec.SpecUpdater;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.store.history.ReplicationYamlEditor;
 
 /** The simulated operator, who bootstraps the cluster, edits the spec and grants approvals. */
 final class SimOperator {

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.reconciler.CommitResult;
-import org.personalcontainers.manager.reconciler.ReconcilerClock;
-import org.personalcontainers.manager.reconciler.StateStore;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.CommitResult;
+import org.personalcontainers.manager.control.reconciler.ReconcilerClock;
+import org.personalcontainers.manager.control.reconciler.StateStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 
 /**

@@ -12,7 +12,7 @@ import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /**
  * One run: it bootstraps a cluster, injects faults, stops them and checks that the cluster

@@ -6,7 +6,7 @@ import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** The components that one run shares. */
 final class SimulationContext {

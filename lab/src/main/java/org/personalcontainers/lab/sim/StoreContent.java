@@ -5,7 +5,7 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
 
 /** The contents of the simulated Raft store. */
 record StoreContent(SortedSet<NodeName> voters, ClusterState state) {

@@ -55,7 +55,8 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
     rules.put("lab.real and lab.sim are independent", independent("lab.real", "lab.sim"));
     rules.put(
         "only one package uses the Raft library", confined(raftPackages, "manager.store.atomix"));
-    rules.put("only one package uses JGroups", confined(jgroupsPackages, "manager.peer.jgroups"));
+    rules.put(
+        "only one package uses JGroups", confined(jgroupsPackages, "manager.cluster.peer.jgroups"));
     rules.put(
         "packages have only their declared dependencies", new PackageDependencies(root).rule());
     rules.put("no package cycles", noCycles());
@@ -194,7 +195,10 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
 
   private ArchRule pure() {
     return noClasses()
-        .that(are(resideInAnyPackage(tree("core"), tree("gluster.plan"), tree("manager.planner"))))
+        .that(
+            are(
+                resideInAnyPackage(
+                    tree("core"), tree("gluster.plan"), tree("manager.control.planner"))))
         .and()
         .resideOutsideOfPackage(tree("core.process"))
         .should()

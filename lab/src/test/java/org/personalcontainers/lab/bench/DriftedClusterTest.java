@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.check.PlanValidator;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.manager.planner.Planner;
+import org.personalcontainers.manager.control.planner.Planner;
 
 class DriftedClusterTest {
   private final PlanningInput drifted = DriftedCluster.of(30);

@@ -21,8 +21,8 @@ import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.Simulation.Interventions;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
 import org.personalcontainers.lab.sim.Simulation.Result;
-import org.personalcontainers.manager.planner.Planner;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.planner.Planner;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /**
  * Crashes a bootstrap at every crash point: at the start of each step, after each effect, before

@@ -26,7 +26,7 @@ import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
-import org.personalcontainers.manager.planner.Planner;
+import org.personalcontainers.manager.control.planner.Planner;
 
 /** Changes the bricks of a volume in a running cluster, with and without power cuts. */
 final class BrickChangeSimulationTest {

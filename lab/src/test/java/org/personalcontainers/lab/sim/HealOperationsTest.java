@@ -27,8 +27,8 @@ import org.personalcontainers.core.status.VolumeFilePath;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
-import org.personalcontainers.manager.planner.Planner;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.planner.Planner;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Runs the operations that heal a volume and resolve a split-brain. */
 final class HealOperationsTest {

@@ -48,8 +48,8 @@ import org.personalcontainers.lab.sim.CrashInjector.Victim;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
 import org.personalcontainers.lab.sim.Simulation.Result;
-import org.personalcontainers.manager.planner.Planner;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.planner.Planner;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Loses most managers, recovers on pi2, and lets the lost nodes return. */
 final class LostMajorityTest {

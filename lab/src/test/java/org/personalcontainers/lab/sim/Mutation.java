@@ -2,7 +2,7 @@ package org.personalcontainers.lab.sim;
 
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /**
  * A deliberate planner bug, created by changing the planner's input or output.

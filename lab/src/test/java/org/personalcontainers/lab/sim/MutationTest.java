@@ -12,8 +12,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
-import org.personalcontainers.manager.planner.Planner;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.planner.Planner;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Checks that the simulator detects every mutation with the expected invariant. */
 final class MutationTest {

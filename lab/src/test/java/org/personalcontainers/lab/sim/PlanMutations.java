@@ -25,7 +25,7 @@ import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Distorts the planner's output. */
 final class PlanMutations {

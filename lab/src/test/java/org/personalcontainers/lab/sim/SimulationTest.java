@@ -9,8 +9,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
 import org.personalcontainers.lab.sim.Simulation.Result;
-import org.personalcontainers.manager.planner.Planner;
-import org.personalcontainers.manager.reconciler.PlanFunction;
+import org.personalcontainers.manager.control.planner.Planner;
+import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Checks that the cluster converges after the injected faults stop. */
 final class SimulationTest {

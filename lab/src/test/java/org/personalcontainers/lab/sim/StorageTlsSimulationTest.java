@@ -12,7 +12,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
 import org.personalcontainers.lab.sim.Simulation.Result;
-import org.personalcontainers.manager.planner.Planner;
+import org.personalcontainers.manager.control.planner.Planner;
 
 /** Simulated Gluster processes connect only if they use the same mode and trust each other. */
 final class StorageTlsSimulationTest {

@@ -35,8 +35,8 @@ import org.personalcontainers.lab.sim.CrashInjector.ReachedPoint;
 import org.personalcontainers.lab.sim.CrashInjector.Victim;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
-import org.personalcontainers.manager.planner.Planner;
-import org.personalcontainers.manager.spec.SpecUpdater;
+import org.personalcontainers.manager.cluster.spec.SpecUpdater;
+import org.personalcontainers.manager.control.planner.Planner;
 
 /** Grows a cluster from one node to three, and replicates its local volume from pi2. */
 final class VolumeReplicationTest {

@@ -5,7 +5,7 @@ import org.personalcontainers.core.api.AlertList;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.manager.alerts.AlertService;
+import org.personalcontainers.manager.monitoring.alerts.AlertService;
 
 /** Alert endpoints. */
 record AlertEndpoints(AlertService alerts) {

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.personalcontainers.core.api.ApiParameter;
-import org.personalcontainers.manager.cluster.RequestContext;
-import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.transport.http.ServerRequest;
 
 /**

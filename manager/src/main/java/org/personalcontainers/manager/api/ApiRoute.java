@@ -4,8 +4,8 @@ import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.cluster.UnknownOutcomeException;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.UnknownOutcomeException;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /**

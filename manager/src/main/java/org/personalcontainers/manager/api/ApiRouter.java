@@ -10,10 +10,10 @@ import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.cluster.UnknownOutcomeException;
-import org.personalcontainers.manager.user.Caller;
-import org.personalcontainers.manager.user.UserRequestException;
+import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.access.UserRequestException;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.UnknownOutcomeException;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 

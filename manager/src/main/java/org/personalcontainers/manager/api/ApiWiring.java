@@ -9,15 +9,15 @@ import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.agents.AgentConnector;
-import org.personalcontainers.manager.cluster.ClusterAccess;
-import org.personalcontainers.manager.events.EventLog;
-import org.personalcontainers.manager.health.HealthMonitor;
-import org.personalcontainers.manager.join.ClusterCaRecords;
-import org.personalcontainers.manager.join.JoinKeyRepository;
-import org.personalcontainers.manager.join.NodeAdmission;
-import org.personalcontainers.manager.reconciler.ReconcileTracer;
-import org.personalcontainers.manager.usage.UsageMonitor;
+import org.personalcontainers.manager.cluster.join.ClusterCaRecords;
+import org.personalcontainers.manager.cluster.join.JoinKeyRepository;
+import org.personalcontainers.manager.cluster.join.NodeAdmission;
+import org.personalcontainers.manager.control.agents.AgentConnector;
+import org.personalcontainers.manager.control.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.control.state.ClusterAccess;
+import org.personalcontainers.manager.monitoring.health.HealthMonitor;
+import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
+import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Adapts node admission and the join key repository to the API's interfaces. */

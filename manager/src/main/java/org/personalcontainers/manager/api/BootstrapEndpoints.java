@@ -11,9 +11,9 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.events.EventLog;
-import org.personalcontainers.manager.join.Bootstrapper;
+import org.personalcontainers.manager.cluster.join.Bootstrapper;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.store.events.EventLog;
 
 /** The bootstrap endpoints. They are served only on the Unix socket, never on the network. */
 public record BootstrapEndpoints(

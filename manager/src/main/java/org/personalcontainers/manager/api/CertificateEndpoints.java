@@ -10,13 +10,13 @@ import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.manager.certificates.CertificateRepository;
-import org.personalcontainers.manager.certificates.CertificateView;
-import org.personalcontainers.manager.certificates.ManualRenewal;
-import org.personalcontainers.manager.certificates.RequiredCertificates;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.stack.StackRepository;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.certificates.CertificateRepository;
+import org.personalcontainers.manager.workload.certificates.CertificateView;
+import org.personalcontainers.manager.workload.certificates.ManualRenewal;
+import org.personalcontainers.manager.workload.certificates.RequiredCertificates;
+import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Certificate endpoints. A renewal request only records an order, which the leader then places. */
 record CertificateEndpoints(ApiContext context) {

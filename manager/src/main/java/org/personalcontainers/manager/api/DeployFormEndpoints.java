@@ -14,15 +14,15 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.yaml.IngressEmailEditor;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.spec.SpecUpdater;
-import org.personalcontainers.manager.stack.AppDeployment;
-import org.personalcontainers.manager.stack.CatalogueStack;
-import org.personalcontainers.manager.stack.FormValues;
-import org.personalcontainers.manager.stack.PreparedDeployment;
-import org.personalcontainers.manager.stack.StackUpdater;
+import org.personalcontainers.manager.cluster.spec.SpecUpdater;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.deploy.AppDeployment;
+import org.personalcontainers.manager.workload.deploy.CatalogueStack;
+import org.personalcontainers.manager.workload.deploy.FormValues;
+import org.personalcontainers.manager.workload.deploy.PreparedDeployment;
+import org.personalcontainers.manager.workload.deploy.StackUpdater;
 
 /** Endpoints that deploy an app, a built-in stack or compose text without local files. */
 record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {

@@ -8,7 +8,7 @@ import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.json.JsonText;
-import org.personalcontainers.manager.doctor.ClusterDoctor;
+import org.personalcontainers.manager.monitoring.doctor.ClusterDoctor;
 import org.personalcontainers.transport.http.ServerRequest;
 
 /**

@@ -9,10 +9,10 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventList;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.events.EventStream;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.events.EventStream;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Endpoints for the event log. */

@@ -6,7 +6,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ExecEvent;
 import org.personalcontainers.core.api.ExecInput;
 import org.personalcontainers.core.api.ExecRequest;
-import org.personalcontainers.manager.exec.ExecRelay;
+import org.personalcontainers.manager.workload.exec.ExecRelay;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** The endpoints that run commands in containers. */

@@ -8,8 +8,8 @@ import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.JoinKeyId;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
 
 /** Endpoints for the join keys used in join.yml. */
 record JoinKeyEndpoints(ApiContext context, JoinKeyService joinKeys) {

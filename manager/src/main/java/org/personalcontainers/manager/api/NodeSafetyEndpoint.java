@@ -5,11 +5,11 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NodeSafety;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ClusterSnapshot;
-import org.personalcontainers.manager.node.NodeSafetyView;
-import org.personalcontainers.manager.stack.StackTaskLookup;
-import org.personalcontainers.manager.status.StatusView;
+import org.personalcontainers.manager.cluster.node.NodeSafetyView;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.state.ClusterSnapshot;
+import org.personalcontainers.manager.monitoring.status.StatusView;
+import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 
 /**
  * The endpoint that checks whether a node can be powered off.

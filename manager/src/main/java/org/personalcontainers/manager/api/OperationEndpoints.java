@@ -5,9 +5,9 @@ import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.operation.OperationService;
-import org.personalcontainers.manager.operation.VolumeDeletionService;
+import org.personalcontainers.manager.control.operation.OperationService;
+import org.personalcontainers.manager.control.operation.VolumeDeletionService;
+import org.personalcontainers.manager.control.request.ApiContext;
 
 /** Endpoints for long-running operations. */
 record OperationEndpoints(ApiContext context) {

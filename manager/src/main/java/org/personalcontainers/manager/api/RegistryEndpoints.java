@@ -7,8 +7,8 @@ import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.RegistryList;
 import org.personalcontainers.core.image.RegistryHost;
-import org.personalcontainers.manager.registry.ImageUpdater;
-import org.personalcontainers.manager.registry.RegistryLogins;
+import org.personalcontainers.manager.workload.registry.ImageUpdater;
+import org.personalcontainers.manager.workload.registry.RegistryLogins;
 
 /** Endpoints that use image registries. No endpoint returns a password. */
 record RegistryEndpoints(RegistryLogins logins) {

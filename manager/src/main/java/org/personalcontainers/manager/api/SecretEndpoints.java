@@ -12,11 +12,11 @@ import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.SetSecretResult;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.NameListFormatter;
-import org.personalcontainers.manager.secret.SecretUpdater;
-import org.personalcontainers.manager.secret.SecretUsage;
-import org.personalcontainers.manager.stack.SecretRepository;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.NameListFormatter;
+import org.personalcontainers.manager.store.secret.SecretRepository;
+import org.personalcontainers.manager.workload.secret.SecretUpdater;
+import org.personalcontainers.manager.workload.secret.SecretUsage;
 
 /** Secret endpoints. No endpoint returns a secret's value. */
 record SecretEndpoints(ApiContext context) {

@@ -12,10 +12,10 @@ import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.spec.SpecUpdater;
+import org.personalcontainers.manager.cluster.spec.SpecUpdater;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
 
 /** Endpoints for the spec, its history, and plan previews. */
 record SpecEndpoints(ApiContext context) {

@@ -12,10 +12,10 @@ import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.cluster.NameListFormatter;
-import org.personalcontainers.manager.stack.StackView;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.NameListFormatter;
+import org.personalcontainers.manager.workload.stack.StackView;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** The stack logs endpoint. The agent on a swarm manager node reads the logs from Docker. */

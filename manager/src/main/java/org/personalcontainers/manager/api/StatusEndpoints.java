@@ -28,19 +28,19 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.core.step.WriteLedger;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.cluster.ClusterSnapshot;
-import org.personalcontainers.manager.heal.VolumeHealService;
-import org.personalcontainers.manager.health.HealthMonitor;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.reconciler.ReconcileTracer;
-import org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal;
-import org.personalcontainers.manager.stack.NamedVolumeView;
-import org.personalcontainers.manager.status.NetworkView;
-import org.personalcontainers.manager.status.StatusView;
-import org.personalcontainers.manager.status.VolumeView;
-import org.personalcontainers.manager.usage.UsageMonitor;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.state.ClusterSnapshot;
+import org.personalcontainers.manager.monitoring.health.HealthMonitor;
+import org.personalcontainers.manager.monitoring.status.NetworkView;
+import org.personalcontainers.manager.monitoring.status.StatusView;
+import org.personalcontainers.manager.monitoring.status.VolumeView;
+import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
+import org.personalcontainers.manager.storage.heal.VolumeHealService;
+import org.personalcontainers.manager.workload.stack.NamedVolumeView;
 
 /**
  * Endpoints for status and approvals.

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.manager.cluster.ApiException;
+import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Limits the open streams of one endpoint. Thread-safe. */

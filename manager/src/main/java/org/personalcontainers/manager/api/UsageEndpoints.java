@@ -6,9 +6,9 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterUsage;
 import org.personalcontainers.core.api.RecentUsage;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.cluster.ApiException;
-import org.personalcontainers.manager.usage.UsageMonitor;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
 
 /** Endpoints for the resource usage of nodes and services. */
 record UsageEndpoints(ApiContext context, UsageMonitor monitor) {

@@ -3,9 +3,9 @@ package org.personalcontainers.manager.api;
 import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.manager.cluster.ApiContext;
-import org.personalcontainers.manager.heal.SplitBrainService;
-import org.personalcontainers.manager.heal.VolumeHealService;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.storage.heal.SplitBrainService;
+import org.personalcontainers.manager.storage.heal.VolumeHealService;
 
 /** Endpoints that heal volumes and resolve split-brain. */
 record VolumeHealEndpoints(ApiContext context) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.manager.user.SessionCookie;
+import org.personalcontainers.manager.access.SessionCookie;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;

@@ -2,8 +2,8 @@ package org.personalcontainers.manager.server;
 
 import java.util.Optional;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.manager.peer.ForwardedRequestHandler;
-import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.cluster.peer.ForwardedRequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 

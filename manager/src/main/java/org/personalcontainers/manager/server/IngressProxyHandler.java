@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.manager.certificates.CertificateRepository;
-import org.personalcontainers.manager.cluster.ClusterAccess;
+import org.personalcontainers.manager.control.state.ClusterAccess;
+import org.personalcontainers.manager.workload.certificates.CertificateRepository;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;

@@ -3,7 +3,7 @@ package org.personalcontainers.manager.server;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.personalcontainers.core.health.HealthReport;
-import org.personalcontainers.manager.health.HealthListener;
+import org.personalcontainers.manager.monitoring.health.HealthListener;
 
 /** Runs a task that can block after each health evaluation on the leader, one run at a time. */
 final class LeaderTaskListener implements HealthListener {

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.Function;
 import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.manager.agents.AgentConnector;
+import org.personalcontainers.manager.control.agents.AgentConnector;
 
 /**
  * The ports of managers and agents, which are the same on every node.

@@ -18,12 +18,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.manager.encryption.EncryptionKeyring;
-import org.personalcontainers.manager.encryption.StoreEncryption;
-import org.personalcontainers.manager.membership.MemberCommand;
-import org.personalcontainers.manager.membership.RaftGroupNames;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.reconciler.ClusterStateDocument;
+import org.personalcontainers.manager.cluster.membership.MemberCommand;
+import org.personalcontainers.manager.cluster.membership.RaftGroupNames;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.MemberAddress;
@@ -33,6 +31,8 @@ import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
 import org.personalcontainers.manager.store.atomix.RaftDataLostException;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.manager.store.atomix.TlsRaftTransport;
+import org.personalcontainers.manager.store.encryption.EncryptionKeyring;
+import org.personalcontainers.manager.store.encryption.StoreEncryption;
 import org.personalcontainers.transport.disk.DurableFile;
 
 /** Creates this manager's Raft store, or reopens the one on disk. */

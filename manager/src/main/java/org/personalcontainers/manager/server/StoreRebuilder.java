@@ -18,11 +18,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.core.health.StateVersion;
 import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.manager.cluster.LocalStore;
-import org.personalcontainers.manager.encryption.EncryptionKeyring;
-import org.personalcontainers.manager.encryption.StoreEncryption;
-import org.personalcontainers.manager.reconciler.ClusterState;
-import org.personalcontainers.manager.reconciler.ClusterStateDocument;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ClusterStateDocument;
+import org.personalcontainers.manager.control.state.LocalStore;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentStore;
@@ -31,6 +29,8 @@ import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.store.atomix.ExportDirectory;
+import org.personalcontainers.manager.store.encryption.EncryptionKeyring;
+import org.personalcontainers.manager.store.encryption.StoreEncryption;
 import org.personalcontainers.transport.disk.FileStorage;
 
 /** Reads the exports of a Raft store, and builds a new store from documents. */

@@ -14,7 +14,7 @@ import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.transport.http.RequestTarget;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;

@@ -24,8 +24,8 @@ import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.manager.access.UserAuthenticator;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
-import org.personalcontainers.manager.user.UserAuthenticator;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Tests session cookies, login links and what a session can do. */

@@ -25,7 +25,7 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.manager.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ServerLimits;
@@ -215,8 +215,8 @@ class LeaderForwarderTest {
         .cluster()
         .change(
             state ->
-                new org.personalcontainers.manager.reconciler.StateChangeRequest.Proposal.Accepted(
-                    withLoopbackLeader(state)));
+                new org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal
+                    .Accepted(withLoopbackLeader(state)));
     fixture.cluster().follow(new MemberId(ApiFixture.PI1, "ab".repeat(8)));
     return new LeaderForwarder(
         fixture.api(), fixture.cluster(), () -> ClusterTls.of(manager), port);

@@ -31,9 +31,9 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.manager.encryption.StoreEncryption;
-import org.personalcontainers.manager.stack.StackRepository;
 import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.encryption.StoreEncryption;
+import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.http.ServerLimits;
 
 /** Tests stacks with large files, and who can upload files. */

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.manager.reconciler.CommitResult;
+import org.personalcontainers.manager.control.reconciler.CommitResult;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Tests the hints for a change whose outcome is unknown. */

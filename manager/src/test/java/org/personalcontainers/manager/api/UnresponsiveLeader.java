@@ -7,9 +7,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.cluster.CachedObservations;
-import org.personalcontainers.manager.cluster.ManagerPeers;
-import org.personalcontainers.manager.user.Caller;
+import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.control.state.CachedObservations;
+import org.personalcontainers.manager.control.state.ManagerPeers;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 

@@ -27,7 +27,7 @@ import org.personalcontainers.core.api.ClusterUpdate;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.manager.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;

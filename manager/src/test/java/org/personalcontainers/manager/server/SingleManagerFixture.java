@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.manager.cluster.ReconcileRecorder;
-import org.personalcontainers.manager.events.EventLog;
-import org.personalcontainers.manager.metrics.ReconcileCounters;
-import org.personalcontainers.manager.reconciler.Stopwatch;
+import org.personalcontainers.manager.control.reconciler.Stopwatch;
+import org.personalcontainers.manager.control.state.ReconcileRecorder;
+import org.personalcontainers.manager.monitoring.metrics.ReconcileCounters;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
+import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ServerResponse;
 

@@ -1,0 +1,2 @@
+/** The client for the Docker API. */
+package org.personalcontainers.agent.docker.client;

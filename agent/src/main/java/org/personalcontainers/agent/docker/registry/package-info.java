@@ -1,0 +1,2 @@
+/** Looks up images in registries. */
+package org.personalcontainers.agent.docker.registry;

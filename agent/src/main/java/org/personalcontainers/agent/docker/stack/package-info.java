@@ -1,0 +1,2 @@
+/** Deploys, observes and removes stacks. */
+package org.personalcontainers.agent.docker.stack;

@@ -1,0 +1,2 @@
+/** Mounts volumes with systemd mount units. */
+package org.personalcontainers.agent.mount;

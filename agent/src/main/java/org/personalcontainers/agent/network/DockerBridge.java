@@ -1,0 +1,50 @@
+package org.personalcontainers.agent.network;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.process.CommandRunner;
+
+/**
+ * Finds the Docker bridge through which containers reach their host: docker_gwbridge for swarm
+ * tasks, or docker0 for other containers.
+ */
+public final class DockerBridge {
+  /** In order of preference. */
+  private static final List<String> NAMES = List.of("docker_gwbridge", "docker0");
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final CommandRunner runner;
+
+  public DockerBridge(CommandRunner runner) {
+    this.runner = runner;
+  }
+
+  /** Returns the host's address on the bridge, or empty if Docker has not created one yet. */
+  public Optional<String> address() {
+    return NAMES.stream().flatMap(name -> address(name).stream()).findFirst();
+  }
+
+  private Optional<String> address(String name) {
+    return switch (runner.run(TIMEOUT, List.of("ip", "-j", "-4", "addr", "show", "dev", name))) {
+      case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
+          parseFirstAddress(output);
+      case CommandRunner.Exited exited -> Optional.empty();
+      case CommandRunner.Failed failure -> Optional.empty();
+    };
+  }
+
+  static Optional<String> parseFirstAddress(String json) {
+    try {
+      JsonNode local = JSON.readTree(json).path(0).path("addr_info").path(0).path("local");
+      return Optional.of(local.asText()).filter(address -> !address.isEmpty());
+    } catch (JsonProcessingException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.personalcontainers.agent.system;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.step.Impact;
+
+/**
+ * The files through which the agent and a background job communicate. Only the result survives a
+ * reboot.
+ */
+public final class JobFiles {
+  private static final String INPUTS = "/run/personal-containers/job-inputs/";
+  private static final String PROGRESS = "/run/personal-containers/jobs/";
+  private static final String RESULTS = "/var/lib/personal-containers/agent/jobs/";
+  private static final Pattern NAME = Pattern.compile("([0-9]+)-(.+)");
+
+  private final NodeFileSystem files;
+
+  public JobFiles(Path root) {
+    this(new NodeFileSystem(root));
+  }
+
+  JobFiles(NodeFileSystem files) {
+    this.files = files;
+  }
+
+  /** Parses the text form of a job ID. Returns empty for other names, such as temporary files. */
+  public static Optional<JobId> parse(String name) {
+    Matcher matcher = NAME.matcher(name);
+    return matcher.matches()
+        ? Optional.of(new JobId(new OperationId(matcher.group(1)), matcher.group(2)))
+        : Optional.empty();
+  }
+
+  List<JobId> list() throws IOException {
+    return Stream.concat(files.list(PROGRESS).stream(), files.list(RESULTS).stream())
+        .sorted()
+        .distinct()
+        .flatMap(name -> parse(name).stream())
+        .toList();
+  }
+
+  void writeInput(JobId id, BackgroundJob job) throws IOException {
+    write(INPUTS + id, BackgroundJob.class, job);
+  }
+
+  public BackgroundJob input(JobId id) throws IOException {
+    return read(INPUTS + id, BackgroundJob.class)
+        .orElseThrow(() -> new NoSuchFileException(INPUTS + id));
+  }
+
+  /** Returns false once the job has stopped. */
+  boolean isDisruptive(JobId id) throws IOException {
+    return read(INPUTS + id, BackgroundJob.class)
+        .filter(job -> Impact.of(job) == Impact.DISRUPTIVE)
+        .isPresent();
+  }
+
+  Optional<JobStatus> progress(JobId id) throws IOException {
+    return read(PROGRESS + id, JobStatus.class);
+  }
+
+  public void writeProgress(JobId id, long done, long total) throws IOException {
+    write(PROGRESS + id, JobStatus.class, new JobStatus.Running(done, total));
+  }
+
+  Optional<JobStatus> result(JobId id) throws IOException {
+    return read(RESULTS + id, JobStatus.class);
+  }
+
+  public void writeResult(JobId id, JobStatus result) throws IOException {
+    write(RESULTS + id, JobStatus.class, result);
+  }
+
+  /** Records that the job is not running. Without a result, it will be started again. */
+  public void markStopped(JobId id) throws IOException {
+    files.remove(INPUTS + id);
+    files.remove(PROGRESS + id);
+  }
+
+  void remove(JobId id) throws IOException {
+    markStopped(id);
+    files.remove(RESULTS + id);
+  }
+
+  private <T> void write(String path, Class<T> type, T value) throws IOException {
+    files.writePrivate(
+        path, new String(JsonCodec.stored(type).write(value), StandardCharsets.ISO_8859_1));
+  }
+
+  private <T> Optional<T> read(String path, Class<T> type) throws IOException {
+    try {
+      return files
+          .read(path)
+          .map(text -> JsonCodec.stored(type).read(text.getBytes(StandardCharsets.ISO_8859_1)));
+    } catch (DecodeException e) {
+      throw new IOException(path + " is damaged: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The node's files, kernel modules and systemd units. */
+package org.personalcontainers.agent.system;

@@ -1,0 +1,2 @@
+/** Users, their credentials and their roles. */
+package org.personalcontainers.manager.access;

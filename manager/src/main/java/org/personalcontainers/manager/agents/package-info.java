@@ -1,2 +1,0 @@
-/** The leader's HTTPS clients for the agents. Each agent is authenticated by its certificate. */
-package org.personalcontainers.manager.agents;

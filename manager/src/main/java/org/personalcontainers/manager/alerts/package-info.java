@@ -1,2 +1,0 @@
-/** Notifications about health findings: ntfy, email, webhooks and the heartbeat. */
-package org.personalcontainers.manager.alerts;

@@ -1,6 +1,0 @@
-package org.personalcontainers.manager.cluster;
-
-import java.time.Instant;
-
-/** The author and time of a change, as recorded in the history. */
-public record Attribution(String by, Instant at) {}

@@ -1,0 +1,2 @@
+/** Cluster membership: bootstrap, join keys and node admission. */
+package org.personalcontainers.manager.cluster.join;

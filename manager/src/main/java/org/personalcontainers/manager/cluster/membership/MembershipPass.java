@@ -1,0 +1,225 @@
+package org.personalcontainers.manager.cluster.membership;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.manager.store.DocumentStore;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.manager.store.StoreResult;
+
+/**
+ * One pass of the membership controller: it queries all managers, and then removes a member or adds
+ * members. If the pass is interrupted, the next one continues from the observed state.
+ */
+final class MembershipPass {
+  private final DocumentStore store;
+  private final MembershipContext context;
+  private final LeadershipTransfer transfer;
+  private final SequencedSet<NodeName> desired;
+  private final SortedMap<NodeName, NodeSpec> specNodes;
+  private final SortedMap<NodeName, NodeStatus> reachable;
+  private final SortedMap<NodeName, ManagerStatus> statuses = new TreeMap<>();
+
+  /**
+   * Creates a pass.
+   *
+   * @param target the nodes that should be managers, in order of preference
+   * @param reachable the nodes whose agents respond at their configured addresses
+   */
+  MembershipPass(
+      DocumentStore store,
+      MembershipContext context,
+      SequencedSet<NodeName> target,
+      SortedMap<NodeName, NodeStatus> reachable) {
+    this.store = store;
+    this.context = context;
+    this.specNodes = context.state().spec().nodes();
+    this.reachable = reachable;
+    this.transfer = new LeadershipTransfer(store, context, target);
+    this.desired = transfer.interimTarget();
+  }
+
+  /** Runs the pass and records its changes in the event log. Blocks. */
+  void run() throws InterruptedException {
+    queryManagers();
+    new MemberAddressUpdater(store, context, reachable).updateOne(this::isResponding);
+    new EncryptionKeyDistributor(context, this::isResponding).reconcile(statuses);
+    Optional<MemberId> leaving = memberToRemove();
+    if (leaving.isPresent()) {
+      remove(leaving.get());
+    } else if (countResponding(store.members().keySet()) == store.members().size()) {
+      if (transfer.isReady(statuses)) {
+        transfer.stepDown();
+      } else {
+        grow();
+      }
+    }
+  }
+
+  private void queryManagers() throws InterruptedException {
+    SortedMap<NodeName, MemberCommand.Action> commands = new TreeMap<>();
+    desired.forEach(node -> commands.put(node, new MemberCommand.Identify()));
+    context.members().forEach(member -> commands.put(member.node(), new MemberCommand.Identify()));
+    commands.remove(context.self().node());
+    try (var _ = context.startSpan("query all managers")) {
+      statuses.putAll(context.send(commands));
+    }
+  }
+
+  private boolean isResponding(MemberId member) {
+    return member.equals(context.self())
+        || Optional.ofNullable(statuses.get(member.node()))
+            .filter(status -> status.member().equals(member) && status.isInGroup(context.group()))
+            .isPresent();
+  }
+
+  private int countResponding(Iterable<MemberId> members) {
+    int count = 0;
+    for (MemberId member : members) {
+      count += isResponding(member) ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** Prefers members that have lost their disks, and then members that are no longer desired. */
+  private Optional<MemberId> memberToRemove() {
+    List<MemberId> candidates = new ArrayList<>();
+    store.members().keySet().stream().filter(this::isReplaced).forEach(candidates::add);
+    store.members().keySet().stream()
+        .filter(member -> isSurplus(member) && !isResponding(member))
+        .forEach(candidates::add);
+    if (desired.stream().allMatch(context::isMember)) {
+      store.members().keySet().stream().filter(this::isSurplus).forEach(candidates::add);
+    }
+    return candidates.stream().filter(this::canRemove).findFirst();
+  }
+
+  /** Returns whether the member's node now runs a different manager. */
+  private boolean isReplaced(MemberId member) {
+    return specNodes.containsKey(member.node())
+        && statuses.containsKey(member.node())
+        && !isResponding(member);
+  }
+
+  /**
+   * A member that is only missing from cluster.yml is not surplus, and while there is one, only
+   * removed nodes are.
+   */
+  private boolean isSurplus(MemberId member) {
+    return !desired.contains(member.node())
+        && (context.isRemoved(member.node())
+            || store.members().keySet().stream().noneMatch(this::isUnmanaged));
+  }
+
+  /**
+   * Also true for a removed node that is the leader, which would otherwise remove all others and
+   * remain as the last member.
+   */
+  private boolean isUnmanaged(MemberId member) {
+    return !specNodes.containsKey(member.node())
+        && (member.equals(context.self()) || !context.isRemoved(member.node()));
+  }
+
+  /** Requires the responding members to form a quorum both before and after the removal. */
+  private boolean canRemove(MemberId member) {
+    List<MemberId> before = List.copyOf(store.members().keySet());
+    List<MemberId> after = new ArrayList<>(before);
+    after.remove(member);
+    return !member.equals(context.self()) && hasQuorum(before) && hasQuorum(after);
+  }
+
+  private boolean hasQuorum(List<MemberId> members) {
+    return countResponding(members) * 2 > members.size();
+  }
+
+  private void remove(MemberId member) {
+    if (hasLostStore(member) && context.resetMember(member).isEmpty()) {
+      return;
+    }
+    List<DocumentWrite> writes = removalWrites(member);
+    if (!writes.isEmpty() && !context.tryCommit(writes)) {
+      return;
+    }
+    if (store.remove(member) instanceof StoreResult.Committed) {
+      context.recordEvent(
+          EventType.MANAGER_LEFT,
+          member.node(),
+          "manager left the Raft group (member " + member + ")");
+    }
+  }
+
+  private List<DocumentWrite> removalWrites(MemberId member) {
+    List<DocumentWrite> writes = new ArrayList<>(new InvitedManagers(store).removalWrites(member));
+    if (!desired.contains(member.node())) {
+      writes.add(new PendingManagerShutdowns(store).recordWrite(member));
+    }
+    return writes;
+  }
+
+  /**
+   * Returns whether the manager has the same key but no store. It must not rejoin with this member
+   * ID.
+   */
+  private boolean hasLostStore(MemberId member) {
+    return !isResponding(member)
+        && Optional.ofNullable(statuses.get(member.node()))
+            .filter(status -> status.member().equals(member))
+            .isPresent();
+  }
+
+  private void grow() throws InterruptedException {
+    if (countToAdd(freeSlots()) == 0) {
+      return;
+    }
+    List<RaftPeer> ready = new RaftMemberInviter(store, context, desired, statuses).invite();
+    for (RaftPeer candidate : ready.subList(0, countToAdd(ready.size()))) {
+      if (!tryAdd(candidate)) {
+        return;
+      }
+    }
+  }
+
+  /** Keeps the number of voters odd, because two members tolerate no more failures than one. */
+  private int countToAdd(int ready) {
+    int missing = Math.min(freeSlots(), ready);
+    return (countStaying() + missing) % 2 == 1 || missing == 0 ? missing : missing - 1;
+  }
+
+  /** Unmanaged members do not count towards the desired number. */
+  private int freeSlots() {
+    long unmanaged =
+        store.members().keySet().stream()
+            .filter(member -> isUnmanaged(member) && !desired.contains(member.node()))
+            .count();
+    return Math.max(0, desired.size() + (int) unmanaged - countStaying());
+  }
+
+  private int countStaying() {
+    return (int) store.members().keySet().stream().filter(member -> !isSurplus(member)).count();
+  }
+
+  private boolean tryAdd(RaftPeer candidate) {
+    StoreResult result = add(candidate);
+    if (result instanceof StoreResult.Committed) {
+      context.recordJoined(candidate.member());
+      return true;
+    }
+    context.logProblem(
+        "cannot add " + candidate.member() + " to the Raft group: " + result.describe());
+    return false;
+  }
+
+  private StoreResult add(RaftPeer candidate) {
+    try (var _ = context.startSpan("add the manager on " + candidate.member().node())) {
+      return store.add(candidate.member(), candidate.address());
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package org.personalcontainers.manager.cluster.node;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.plan.PlanSubject;
+import org.personalcontainers.core.plan.PlanningInput.SwarmView;
+import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+
+/**
+ * Checks that another node can run tasks before a node is drained, and lists the services that are
+ * pinned to the node and will stop. Quorum is not checked: a drained manager still votes, and its
+ * bricks stay online.
+ */
+public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
+  /** Returns a warning for each service that stops until the node is activated again. */
+  public static List<PlanResponse.Wait> check(ApiContext context, NodeName node) {
+    SwarmView swarm = context.lastPass().input().swarm().orElseThrow(() -> swarmUnavailable(node));
+    DrainCheck drainCheck = new DrainCheck(context.state().spec(), swarm, node);
+    drainCheck.check();
+    return drainCheck.stoppedServiceWarnings(context);
+  }
+
+  private static ApiException swarmUnavailable(NodeName node) {
+    return ApiException.conflict(
+        "cannot drain node "
+            + node
+            + ": no swarm manager is reachable, so the state of the other nodes is unknown",
+        "wait until a swarm manager is reachable: pcctl cluster status --watch");
+  }
+
+  private void check() {
+    if (others().noneMatch(this::acceptsTasks)) {
+      throw spec.nodes().size() == 1 ? onlyNode() : lastActiveNode();
+    }
+  }
+
+  private Stream<SwarmNode> others() {
+    return swarm.cluster().nodes().values().stream()
+        .filter(member -> member.state() == SwarmNode.State.READY)
+        .filter(member -> !member.hostname().equals(node));
+  }
+
+  private Stream<SwarmNode> membersOfNode() {
+    return swarm.cluster().nodes().values().stream()
+        .filter(member -> member.hostname().equals(node));
+  }
+
+  /** The spec takes precedence, because a recent change may not have reached the swarm yet. */
+  private boolean acceptsTasks(SwarmNode member) {
+    Availability desired =
+        Optional.ofNullable(spec.nodes().get(member.hostname()))
+            .map(NodeSpec::availability)
+            .orElse(member.availability());
+    return desired == Availability.ACTIVE;
+  }
+
+  PinnedServices pinnedServices() {
+    return new PinnedServices(
+        membersOfNode().toList(), others().filter(this::acceptsTasks).toList());
+  }
+
+  private List<PlanResponse.Wait> stoppedServiceWarnings(ApiContext context) {
+    PinnedServices pinned = pinnedServices();
+    StackRepository stackRepository = StackRepository.of(context);
+    List<PlanResponse.Wait> warnings = new ArrayList<>();
+    context
+        .state()
+        .stacks()
+        .forEach(
+            (stack, desired) -> {
+              if (desired instanceof DesiredStack.Running run) {
+                stackRepository.current(stack, run.content()).stream()
+                    .flatMap(record -> pinned.in(record.stack()).stream())
+                    .forEach(service -> warnings.add(stopWarning(stack, service)));
+              }
+            });
+    return warnings;
+  }
+
+  private PlanResponse.Wait stopWarning(StackName stack, ServiceName service) {
+    return new PlanResponse.Wait(
+        PlanResponse.Kind.MANUAL_ACTION,
+        PlanSubject.Kind.STACK.named(stack),
+        node,
+        "stack %s: service %s can run only on %s and stops".formatted(stack, service, node),
+        Optional.of("to start it again, run: pcctl node activate " + node));
+  }
+
+  private ApiException onlyNode() {
+    return ApiException.conflict(
+        "cannot drain node " + node + ": it is the only node, so all services would stop",
+        "to stop a single stack, run: pcctl stack stop STACK");
+  }
+
+  private ApiException lastActiveNode() {
+    String remedy =
+        others()
+            .map(SwarmNode::hostname)
+            .filter(spec.nodes()::containsKey)
+            .findFirst()
+            .map(other -> "activate another node first: pcctl node activate " + other)
+            .orElse("start another node first; to list nodes, run: pcctl node ls");
+    return ApiException.conflict(
+        "cannot drain node " + node + ": it is the last active node", remedy);
+  }
+}

@@ -1,0 +1,83 @@
+package org.personalcontainers.manager.cluster.node;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.NodeSafety;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.stack.BindMountUsers;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackTaskLookup;
+
+/** Reports whether a node can be powered off now, and which services would stop. */
+public record NodeSafetyView(ApiContext context, StackTaskLookup tasks) {
+  public NodeSafety of(NodeName node, PlanningInput input, List<ClusterStatus.Manager> managers) {
+    if (!input.spec().nodes().containsKey(node)) {
+      throw ApiException.notFound(
+          "node \"" + node + "\" not found", "to list nodes, run: pcctl node ls");
+    }
+    Set<NodeName> voters =
+        managers.stream().map(ClusterStatus.Manager::node).collect(Collectors.toSet());
+    Set<NodeName> available =
+        managers.stream()
+            .filter(manager -> manager.state() != ClusterStatus.ManagerState.UNREACHABLE)
+            .map(ClusterStatus.Manager::node)
+            .collect(Collectors.toSet());
+    List<String> reasons =
+        NodeOutageSafetyCheck.checkNodeLoss(input, node, voters, available)
+                instanceof NodeOutageSafetyCheck.Result.Unsafe unsafe
+            ? unsafe.reasons()
+            : List.of();
+    return new NodeSafety(
+        node,
+        reasons.isEmpty(),
+        reasons,
+        input.swarm().map(swarm -> pinnedServices(node, input, swarm)).orElse(List.of()));
+  }
+
+  private List<NodeSafety.Service> pinnedServices(
+      NodeName node, PlanningInput input, PlanningInput.SwarmView swarm) {
+    PinnedServices pinned = new DrainCheck(input.spec(), swarm, node).pinnedServices();
+    List<HostPath> localVolumes =
+        input.spec().storage().volumes().values().stream()
+            .filter(
+                volume -> input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Local)
+            .map(VolumeSpec::mount)
+            .toList();
+    List<NodeSafety.Service> services = new ArrayList<>();
+    StackRepository.of(context)
+        .running(input.stacks())
+        .forEach(
+            (stack, revision) ->
+                Stream.concat(
+                        pinned.in(revision.stack()).stream(),
+                        BindMountUsers.in(revision.stack(), localVolumes).stream()
+                            .filter(service -> runsOn(stack, service, node)))
+                    .distinct()
+                    .forEach(service -> services.add(new NodeSafety.Service(stack, service))));
+    return services;
+  }
+
+  /** A service with files on a local volume is pinned to the node where it runs. */
+  private boolean runsOn(StackName stack, ServiceName service, NodeName node) {
+    return tasks.list(stack).tasks().stream()
+        .anyMatch(
+            task ->
+                task.service().equals(service)
+                    && task.isRunning()
+                    && task.node().equals(Optional.of(node)));
+  }
+}

@@ -1,0 +1,49 @@
+package org.personalcontainers.manager.cluster.node;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.manager.workload.check.PlacementConstraints;
+
+/**
+ * Finds the services whose constraints or named volumes allow only one node.
+ *
+ * @param node the node's swarm entries; there are several if it has rejoined
+ * @param others the other active nodes
+ */
+record PinnedServices(List<SwarmNode> node, List<SwarmNode> others) {
+
+  PinnedServices {
+    node = List.copyOf(node);
+    others = List.copyOf(others);
+  }
+
+  List<ServiceName> in(RenderedStack stack) {
+    return switch (ComposeYaml.parse("stack", stack.compose(), VariableValues.NONE)) {
+      case ComposeParseResult.Parsed(ComposeFile file, var _) ->
+          file.services().values().stream()
+              .filter(this::isPinned)
+              .map(ComposeService::name)
+              .toList();
+      // A file rendered by an older version may no longer parse. The stack keeps running.
+      case ComposeParseResult.Invalid _ -> List.of();
+    };
+  }
+
+  private boolean isPinned(ComposeService service) {
+    PlacementConstraints constraints = new PlacementConstraints(service.metadata().constraints());
+    Predicate<SwarmNode> canRun =
+        member ->
+            constraints.allow(member)
+                && NamedVolumes.node(service).map(member.hostname()::equals).orElse(true);
+    return node.stream().anyMatch(canRun) && others.stream().noneMatch(canRun);
+  }
+}

@@ -1,0 +1,2 @@
+/** Checks whether a node can be drained or removed. */
+package org.personalcontainers.manager.cluster.node;

@@ -1,0 +1,123 @@
+package org.personalcontainers.manager.cluster.spec;
+
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.api.ApplySpecResult;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
+import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.CommitResult;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.control.request.UnknownOutcomeException;
+import org.personalcontainers.manager.store.history.LineDiff;
+
+/** Validates and applies changes to cluster.yml. */
+public record SpecUpdater(ApiContext context) {
+  public static ClusterSpec parseSpec(String yaml) {
+    return switch (ClusterYaml.parse("cluster.yml", yaml)) {
+      case ClusterSpecResult.Valid(ClusterSpec spec, var origins) -> spec;
+      case ClusterSpecResult.Invalid(List<FileProblem> problems) ->
+          throw ApiException.invalidSpec(problems);
+    };
+  }
+
+  /** Returns the cluster state that applying the given cluster.yml would produce. */
+  public ClusterState stateWithSpec(String yaml, RequestContext apiRequest) {
+    ClusterState state = context.state();
+    return new SpecUpdate(state.ledger().revision(), yaml, "")
+        .toChange(context, apiRequest)
+        .validatedNextState(state)
+        .state();
+  }
+
+  /** Applies a spec update. Writes nothing for a dry run or if the text is unchanged. */
+  public ApplySpecResult applySpec(
+      SpecUpdate update, RequestContext apiRequest, EventType type, EventSubject subject)
+      throws InterruptedException {
+    ClusterState state = context.state();
+    ApplySpecChange change = update.toChange(context, apiRequest);
+    if (update.revision() != state.ledger().revision()) {
+      throw change.outdated(state);
+    }
+    String before = context.history().yaml(state);
+    if (update.yaml().equals(before)
+        && update.removed().isEmpty()
+        && update.operation().isEmpty()) {
+      return new ApplySpecResult(
+          ApplySpecResult.Outcome.UNCHANGED, update.revision(), "", context.plan(state));
+    }
+    ClusterState next = change.validatedNextState(state).state();
+    new BrickChangeCheck(context).check(state, next);
+    PlanResponse plan = context.plan(next);
+    String diff = LineDiff.of(before, update.yaml());
+    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+      return new ApplySpecResult(ApplySpecResult.Outcome.DRY_RUN, update.revision(), diff, plan);
+    }
+    commit(change);
+    context.recordEvent(
+        apiRequest,
+        type,
+        subject,
+        "changed cluster.yml to revision " + next.ledger().revision() + ": " + update.reason());
+    return new ApplySpecResult(
+        ApplySpecResult.Outcome.CHANGED, next.ledger().revision(), diff, plan);
+  }
+
+  private void commit(ApplySpecChange change) throws InterruptedException {
+    switch (context.cluster().change(change)) {
+      case CommitResult.Committed done -> {}
+      case CommitResult.Rejected rejected -> throw rejection(change, rejected);
+      case CommitResult.Unknown(String reason) -> throw new UnknownOutcomeException(reason);
+    }
+  }
+
+  private ApiException rejection(ApplySpecChange change, CommitResult.Rejected rejected) {
+    ClusterState current = context.state();
+    return current.ledger().revision() == change.revision()
+        ? ApiException.notCommitted(rejected)
+        : change.outdated(current);
+  }
+
+  /**
+   * A new cluster.yml submitted by a client.
+   *
+   * @param revision the revision that the client based it on
+   * @param removed the node that this update removes from the cluster
+   * @param operation started in the same commit
+   */
+  public record SpecUpdate(
+      long revision,
+      String yaml,
+      String reason,
+      Optional<NodeName> removed,
+      Optional<OperationTask> operation) {
+    public SpecUpdate(long revision, String yaml, String reason, Optional<NodeName> removed) {
+      this(revision, yaml, reason, removed, Optional.empty());
+    }
+
+    public SpecUpdate(long revision, String yaml, String reason) {
+      this(revision, yaml, reason, Optional.empty());
+    }
+
+    private ApplySpecChange toChange(ApiContext context, RequestContext apiRequest) {
+      return new ApplySpecChange(
+          context,
+          revision,
+          parseSpec(yaml),
+          yaml,
+          reason,
+          removed,
+          operation,
+          context.attribution(apiRequest));
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package org.personalcontainers.manager.control.operation;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationProgress;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.plan.DeferredChange;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.OperationSteps;
+import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanSubject;
+import org.personalcontainers.manager.control.preview.PlanView;
+
+/** Builds the API representation of operations. The plan supplies their progress. */
+public record OperationView(Ledger ledger, Plan plan) {
+  public List<OperationList.Item> all() {
+    return ledger.operations().all().stream().map(this::of).toList();
+  }
+
+  public List<OperationList.Item> running() {
+    return ledger.operations().running().stream().map(this::of).toList();
+  }
+
+  private static OperationList.Kind kind(OperationTask task) {
+    return switch (task) {
+      case OperationTask.HealFiles _ -> OperationList.Kind.HEAL_FILES;
+      case OperationTask.ResolveSplitBrain _ -> OperationList.Kind.RESOLVE_SPLIT_BRAIN;
+      case OperationTask.DeleteVolume _ -> OperationList.Kind.DELETE_VOLUME;
+      case OperationTask.ReplicateVolume _ -> OperationList.Kind.REPLICATE_VOLUME;
+      case OperationTask.ChangeBricks _ -> OperationList.Kind.CHANGE_BRICKS;
+      case OperationTask.SwitchStorageTls _ -> OperationList.Kind.SWITCH_STORAGE_TLS;
+      case OperationTask.ReplaceNode _ -> OperationList.Kind.REPLACE_NODE;
+      case OperationTask.RecoverCluster _ -> OperationList.Kind.RECOVER_CLUSTER;
+    };
+  }
+
+  public OperationList.Item of(Operation operation) {
+    Set<PlanSubject> subjects = new HashSet<>(Set.of(OperationSteps.subject(operation)));
+    Optional<OperationProgress> progress = Optional.empty();
+    List<DeferredChange> items = operation.isRunning() ? plan.waiting() : List.of();
+    for (DeferredChange item : items.reversed()) {
+      if (item.reason() instanceof Reason.InProgress(var id, String phase, long done, long total)
+          && id.equals(operation.id())) {
+        subjects.add(item.subject());
+        progress = Optional.of(new OperationProgress(phase, done, total));
+      }
+    }
+    List<PlanResponse.Wait> waiting =
+        PlanView.waits(new Plan(List.of(), items)).stream()
+            .filter(wait -> subjects.contains(wait.subject()))
+            .filter(wait -> wait.kind() != PlanResponse.Kind.OPERATION)
+            .filter(wait -> wait.kind() != PlanResponse.Kind.UNMANAGED)
+            .toList();
+    boolean cancelable = operation.isRunning() && operation.task().cancelable(ledger);
+    return new OperationList.Item(
+        operation.id(),
+        kind(operation.task()),
+        operation.task().description(),
+        operation.task().volume(),
+        operation.state(),
+        operation.requestedBy(),
+        operation.revision(),
+        operation.startedAt(),
+        operation.finishedAt(),
+        progress,
+        operation.message(),
+        cancelable,
+        waiting,
+        Integer.toHexString(
+            List.of(operation, progress, waiting, cancelable).toString().hashCode()));
+  }
+}

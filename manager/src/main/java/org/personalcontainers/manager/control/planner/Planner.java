@@ -1,0 +1,50 @@
+package org.personalcontainers.manager.control.planner;
+
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.plan.ResourcePlanner;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.gluster.plan.GlusterPlanner;
+import org.personalcontainers.gluster.plan.LocalVolumePlanner;
+import org.personalcontainers.gluster.plan.StorageTlsPlanner;
+import org.personalcontainers.gluster.plan.VolumeDeletionPlanner;
+
+/**
+ * Compares the spec with the observed state and returns the steps that can run now, and the reason
+ * why everything else waits. The planner is stateless: after a crash or a leader change, the next
+ * pass plans again.
+ */
+public final class Planner {
+  private final List<ResourcePlanner> planners =
+      List.of(
+          // First, so that a glusterd that is not running yet starts only once.
+          new StorageTlsPlanner(),
+          new HostPlanner(),
+          new JobCleanupPlanner(),
+          new DockerGidPlanner(),
+          new SwarmMembershipPlanner(),
+          new SwarmNodePlanner(),
+          new OverlayNetworkPlanner(),
+          new MacvlanPlanner(),
+          new MacvlanRoutePlanner(),
+          new IngressCertificatePlanner(),
+          new StackPlanner(),
+          new VolumeDeletionPlanner(),
+          new GlusterPlanner(),
+          new LocalVolumePlanner(),
+          new RecoveryPlanner());
+
+  /** Returns the node that deploys stacks and creates their directories, if the swarm is known. */
+  public static Optional<NodeName> deployingNode(PlanningInput input) {
+    return input.swarm().map(view -> StackPrerequisites.of(view, input).view().via());
+  }
+
+  public Plan plan(PlanningInput input) {
+    PlanBuilder builder = new PlanBuilder(input);
+    planners.forEach(planner -> planner.plan(input, builder));
+    return builder.build();
+  }
+}

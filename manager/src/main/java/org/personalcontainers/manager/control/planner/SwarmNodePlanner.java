@@ -1,0 +1,150 @@
+package org.personalcontainers.manager.control.planner;
+
+import java.time.Duration;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.plan.PlanningInput.SwarmView;
+import org.personalcontainers.core.plan.ResourcePlanner;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.SwarmMembership;
+import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.SwarmStep;
+
+/** Plans the labels and the availability of every swarm node, and the swarm's heartbeat period. */
+final class SwarmNodePlanner implements ResourcePlanner {
+  @Override
+  public void plan(PlanningInput input, PlanBuilder builder) {
+    input.swarm().ifPresent(view -> plan(input, view, builder));
+  }
+
+  private static void plan(PlanningInput input, SwarmView view, PlanBuilder builder) {
+    planHeartbeat(input, view, builder);
+    for (NodeSpec node : input.spec().nodes().values()) {
+      input
+          .member(node.name())
+          .ifPresentOrElse(
+              member -> compare(input, view, node, member, builder),
+              () -> awaitHostname(input, view, node.name(), builder));
+    }
+  }
+
+  /** A node that just joined reports its membership before the managers know its hostname. */
+  private static void awaitHostname(
+      PlanningInput input, SwarmView view, NodeName node, PlanBuilder builder) {
+    input
+        .status(node)
+        .flatMap(status -> status.swarm().ifKnown())
+        .filter(
+            membership ->
+                membership instanceof SwarmMembership.Member member
+                    && view.cluster().node(member.id()).isPresent())
+        .ifPresent(
+            _ ->
+                builder.addWaiting(
+                    PlanSubject.Kind.SWARM.unnamed(),
+                    node,
+                    new Reason.Prerequisite("the swarm managers to receive the node's hostname")));
+  }
+
+  private static void planHeartbeat(PlanningInput input, SwarmView view, PlanBuilder builder) {
+    Duration heartbeat = input.spec().failover().heartbeat();
+    SwarmStatus cluster = view.cluster();
+    if (!cluster.heartbeat().equals(heartbeat)) {
+      builder.add(
+          PlanSubject.Kind.HEARTBEAT.unnamed(),
+          new SwarmStep.SetHeartbeat(view.via(), cluster.id(), heartbeat, cluster.version()));
+    }
+  }
+
+  private static void compare(
+      PlanningInput input, SwarmView view, NodeSpec node, SwarmNode member, PlanBuilder builder) {
+    if (member.state() != SwarmNode.State.READY) {
+      builder.addWaiting(
+          PlanSubject.Kind.SWARM.unnamed(),
+          node.name(),
+          new Reason.Prerequisite("the swarm to report the node as ready"));
+    }
+    IpAddress address = address(input, node, member);
+    if (!address.equals(node.address())) {
+      builder.addWaiting(
+          PlanSubject.Kind.SWARM.unnamed(),
+          node.name(),
+          addressMismatch(view, node, member, address));
+    }
+    if (member.availability() != node.availability()) {
+      builder.add(
+          PlanSubject.Kind.AVAILABILITY.named(node.name()),
+          new SwarmStep.SetAvailability(
+              view.via(), member.id(), node.name(), node.availability(), member.version()));
+    }
+    new SwarmNodeLabels(input.spec().ingress(), node, member)
+        .toUpdate()
+        .ifPresent(
+            labels ->
+                builder.add(
+                    PlanSubject.Kind.LABELS.named(node.name()),
+                    new SwarmStep.LabelNode(
+                        view.via(), member.id(), node.name(), labels, member.version())));
+  }
+
+  /**
+   * Returns the address that the node advertises. Managers report a worker's source address, but
+   * overlay networks keep using the address that it joined with, which only its own Docker reports.
+   * If that is unknown for a worker, the configured address is assumed.
+   */
+  private static IpAddress address(PlanningInput input, NodeSpec node, SwarmNode member) {
+    return input
+        .status(node.name())
+        .flatMap(status -> status.swarm().ifKnown())
+        .filter(SwarmMembership.Member.class::isInstance)
+        .map(SwarmMembership.Member.class::cast)
+        .flatMap(SwarmMembership.Member::address)
+        .orElse(member.role() == SwarmRole.WORKER ? node.address() : member.address());
+  }
+
+  /**
+   * In a single-node swarm this is only a warning: no other node uses the address, and services
+   * keep running.
+   */
+  private static Reason addressMismatch(
+      SwarmView view, NodeSpec node, SwarmNode member, IpAddress address) {
+    Reason.NeedsOperator mismatch =
+        new Reason.NeedsOperator(
+            "the node's swarm address is "
+                + address
+                + ", but cluster.yml specifies "
+                + node.address(),
+            rejoinRemedy(view, node, member));
+    return view.cluster().nodes().size() == 1
+        ? new Reason.Advisory(mismatch.problem(), mismatch.remedy())
+        : mismatch;
+  }
+
+  /**
+   * A node's swarm address changes only if it leaves and rejoins, and the swarm ends when its only
+   * manager leaves.
+   */
+  private static String rejoinRemedy(SwarmView view, NodeSpec node, SwarmNode member) {
+    if (member.role() == SwarmRole.WORKER) {
+      return "to rejoin with the new address, run on " + node.name() + ": docker swarm leave";
+    }
+    return countManagers(view) > 2
+        ? "to rejoin with the new address, check that the other managers are up and run on "
+            + node.name()
+            + ": docker swarm leave --force"
+        : "run \"docker swarm leave --force\" on every node, then approve creating a new swarm; the"
+            + " stacks are redeployed automatically";
+  }
+
+  private static long countManagers(SwarmView view) {
+    return view.cluster().nodes().values().stream()
+        .filter(member -> member.role() == SwarmRole.MANAGER)
+        .count();
+  }
+}

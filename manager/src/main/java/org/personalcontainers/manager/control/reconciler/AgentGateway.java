@@ -1,0 +1,27 @@
+package org.personalcontainers.manager.control.reconciler;
+
+import java.util.function.Consumer;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.StepResult;
+
+/**
+ * The leader's asynchronous access to the agents. No method blocks. Callbacks run on the reconciler
+ * thread and may be late, duplicated or lost.
+ */
+public interface AgentGateway {
+  /**
+   * Observes a node. The agent persists the fence before it responds.
+   *
+   * @param since an observation that started after this time on the reconciler's clock is recent
+   *     enough to be reused
+   */
+  void observe(NodeName node, Fence fence, long since, Consumer<ObserveResult> callback);
+
+  /**
+   * Dispatches a step. The request is sent by the deadline or not at all, because another manager
+   * may be the leader after that.
+   */
+  void dispatch(Fence fence, NodeStep step, long deadline, Consumer<StepResult> callback);
+}

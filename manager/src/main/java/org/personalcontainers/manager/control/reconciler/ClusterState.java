@@ -1,0 +1,173 @@
+package org.personalcontainers.manager.control.reconciler;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.LedgerWriter;
+import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.plan.ApprovalIds;
+import org.personalcontainers.core.plan.NodeRemoval;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.step.Impact;
+import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.step.WriteLedger;
+
+/**
+ * The state that the leader plans from: the spec, the ledger and the desired resources. It is
+ * always committed as a whole.
+ *
+ * @param epoch raised only by a recovery or a restore
+ * @param supersededBy a fence that an agent reported and that is higher than this state's fence;
+ *     while it is set, the leader does not reconcile until the operator starts the next epoch
+ * @param desired the desired stacks and certificates; empty if there are none
+ */
+public record ClusterState(
+    long epoch,
+    ClusterSpec spec,
+    Ledger ledger,
+    Optional<Fence> supersededBy,
+    Optional<DesiredResources> desired) {
+  /**
+   * The desired stacks and certificates.
+   *
+   * @param certificateBundle the hash of the certificate bundle that ingress nodes must have
+   */
+  public record DesiredResources(
+      SortedMap<StackName, DesiredStack> stacks, Optional<ContentHash> certificateBundle) {
+    public DesiredResources {
+      stacks = SortedCopies.copy(stacks);
+    }
+
+    private static Optional<DesiredResources> of(
+        SortedMap<StackName, DesiredStack> stacks, Optional<ContentHash> certificateBundle) {
+      return stacks.isEmpty() && certificateBundle.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new DesiredResources(stacks, certificateBundle));
+    }
+  }
+
+  public Optional<ContentHash> certificateBundle() {
+    return desired.flatMap(DesiredResources::certificateBundle);
+  }
+
+  public SortedMap<StackName, DesiredStack> stacks() {
+    return desired.map(DesiredResources::stacks).orElseGet(Collections::emptySortedMap);
+  }
+
+  /** Returns the state of a new cluster. */
+  public static ClusterState initial(ClusterSpec spec, Ledger ledger) {
+    return new ClusterState(1, spec, ledger, Optional.empty(), Optional.empty());
+  }
+
+  public ClusterState with(Ledger updated) {
+    return new ClusterState(epoch, spec, updated, supersededBy, desired);
+  }
+
+  /** Returns the state with the next revision of the spec. */
+  public ClusterState withSpec(ClusterSpec updated) {
+    return new ClusterState(
+        epoch, updated, ledger.nextRevision(updated.nodes().keySet()), supersededBy, desired);
+  }
+
+  /** Returns the state after the operator has removed the node. */
+  public ClusterState withoutNode(NodeName node) {
+    return with(ledger.withNodeRemoved(node));
+  }
+
+  /** Returns the state with the entry, and with the next revision of the spec. */
+  public ClusterState with(LedgerEntry.NodeReplaced entry) {
+    ClusterState revised = withSpec(new NodeRemoval(spec, ledger, entry.oldNode()).remainingSpec());
+    return revised.with(write(revised.ledger, entry));
+  }
+
+  public ClusterState withSupersededBy(Fence higher) {
+    return new ClusterState(epoch, spec, ledger, Optional.of(higher), desired);
+  }
+
+  /** Starts a new epoch that is higher than any epoch an agent has reported. */
+  public ClusterState withNextEpoch() {
+    long highest = Math.max(epoch, supersededBy.map(Fence::epoch).orElse(0L));
+    return new ClusterState(highest + 1, spec, ledger, Optional.empty(), desired);
+  }
+
+  public ClusterState withStacks(SortedMap<StackName, DesiredStack> stacks) {
+    return new ClusterState(
+        epoch, spec, ledger, supersededBy, DesiredResources.of(stacks, certificateBundle()));
+  }
+
+  public ClusterState withCertificateBundle(ContentHash content) {
+    return new ClusterState(
+        epoch, spec, ledger, supersededBy, DesiredResources.of(stacks(), Optional.of(content)));
+  }
+
+  /**
+   * Applies the ledger entries of the steps and consumes their approvals. The leader commits the
+   * result before it dispatches them.
+   */
+  ClusterState withIntent(List<Step> steps) {
+    Ledger updated = ledger;
+    for (Step step : steps) {
+      if (step instanceof WriteLedger(var entry)) {
+        updated = write(updated, entry);
+      }
+      if (step.needsApproval()) {
+        updated = updated.withoutApproval(ApprovalIds.idFor(step, ledger.revision()));
+      }
+    }
+    return with(updated);
+  }
+
+  /**
+   * Applies only the ledger entries that need no approval: resources that are pending or were
+   * observed as created.
+   */
+  ClusterState withSafeEntries(List<Step> steps) {
+    Ledger updated = ledger;
+    for (Step step : steps) {
+      if (step instanceof WriteLedger(var entry) && step.impact() == Impact.SAFE) {
+        updated = write(updated, entry);
+      }
+    }
+    return with(updated);
+  }
+
+  private static Ledger write(Ledger current, LedgerEntry entry) {
+    return switch (LedgerWriter.write(current, entry)) {
+      case LedgerWriter.Outcome.Written(Ledger updated) -> updated;
+      case LedgerWriter.Outcome.Rejected _ -> current;
+    };
+  }
+
+  /** Returns a planning input for display. It has no Raft members. */
+  public PlanningInput planningInput(SortedMap<NodeName, Observation> observations) {
+    return planningInput(observations, Collections.emptySortedSet());
+  }
+
+  /** Returns the planning input for these observations. */
+  public PlanningInput planningInput(
+      SortedMap<NodeName, Observation> observations, SortedSet<NodeName> raftMembers) {
+    return new PlanningInput(
+        spec, observations, ledger, stacks(), certificateBundle(), raftMembers);
+  }
+
+  /** Combines this state with the observations of an earlier planning input. */
+  public PlanningInput planningInput(PlanningInput previous) {
+    return planningInput(previous.observations(), previous.raftMembers());
+  }
+
+  /** Returns the fence that a leader with this state sends to agents. */
+  public Fence fence(long term) {
+    return new Fence(epoch, term, ledger.revision());
+  }
+}

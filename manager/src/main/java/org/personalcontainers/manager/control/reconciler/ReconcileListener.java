@@ -1,0 +1,42 @@
+package org.personalcontainers.manager.control.reconciler;
+
+import java.time.Duration;
+import java.util.List;
+import org.personalcontainers.core.check.PlanViolation;
+import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.StepResult;
+
+/**
+ * Receives the leader's activity for events and metrics. Called on the reconciler thread; must not
+ * block.
+ */
+public interface ReconcileListener {
+  /** The reason for which the leader stops until the bootstrap's first commit. */
+  String NOT_BOOTSTRAPPED = "this manager has no stored cluster state";
+
+  void onLeadershipStarted(long term);
+
+  /** Called when this manager stops reconciling. */
+  void onLeadershipEnded(String reason);
+
+  /** Called when a node has returned its observation, with the time it took. */
+  void onObserved(NodeName node, Duration duration);
+
+  void onPlanned(ReconcilePass pass);
+
+  /** Called when the plan violates an invariant. The offending steps are not dispatched. */
+  void onInvalidPlan(ReconcilePass pass, List<PlanViolation> violations);
+
+  /** Called when a requested change throws an exception, which indicates a bug. */
+  void onChangeFailed(RuntimeException failure);
+
+  /** Called when an approval expires unused. The operator must approve the step again. */
+  void onApprovalExpired(ApprovalId approval);
+
+  void onDispatched(Fence fence, NodeStep step);
+
+  void onStepResult(NodeStep step, StepResult result);
+}

@@ -1,0 +1,38 @@
+package org.personalcontainers.manager.control.request;
+
+import java.util.Optional;
+import org.personalcontainers.core.api.ApiParameter;
+import org.personalcontainers.manager.access.Caller;
+
+/** The caller and the options of an API request, independent of HTTP. */
+public interface RequestContext {
+  /** Returns a context without parameters, for a change that the manager makes on its own. */
+  static RequestContext of(Caller caller) {
+    return new RequestContext() {
+      @Override
+      public Caller caller() {
+        return caller;
+      }
+
+      @Override
+      public <T> Optional<T> query(ApiParameter<T> parameter) {
+        return Optional.empty();
+      }
+    };
+  }
+
+  Caller caller();
+
+  /** Returns the value of a query parameter. */
+  <T> Optional<T> query(ApiParameter<T> parameter);
+
+  /** Returns whether a query parameter is present and true. */
+  default boolean isSet(ApiParameter<Boolean> parameter) {
+    return query(parameter).orElse(false);
+  }
+
+  /** Returns the client's name as it is recorded in the history. */
+  default String actor() {
+    return caller().name();
+  }
+}

@@ -1,0 +1,2 @@
+/** The context of an API request, and the errors that API operations report. */
+package org.personalcontainers.manager.control.request;

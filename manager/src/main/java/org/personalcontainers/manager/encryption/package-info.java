@@ -1,2 +1,0 @@
-/** Encrypts confidential documents at rest. The keys are stored outside the store. */
-package org.personalcontainers.manager.encryption;

@@ -1,2 +1,0 @@
-/** Authorizes exec sessions and relays them to the agents. */
-package org.personalcontainers.manager.exec;

@@ -1,2 +1,0 @@
-/** Evaluates the health checks and tracks their findings. */
-package org.personalcontainers.manager.health;

@@ -1,2 +1,0 @@
-/** The revision history of cluster.yml, with diffs and edits that preserve comments. */
-package org.personalcontainers.manager.history;

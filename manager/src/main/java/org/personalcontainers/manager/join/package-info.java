@@ -1,2 +1,0 @@
-/** Cluster membership: bootstrap, join keys and node admission. */
-package org.personalcontainers.manager.join;

@@ -1,2 +1,0 @@
-/** The manager's Prometheus metrics. */
-package org.personalcontainers.manager.metrics;

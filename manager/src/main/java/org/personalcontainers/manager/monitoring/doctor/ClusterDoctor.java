@@ -1,0 +1,202 @@
+package org.personalcontainers.manager.monitoring.doctor;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.cert.CertificateDomain;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.doctor.DiagnosticCheck;
+import org.personalcontainers.core.doctor.DiagnosticReport;
+import org.personalcontainers.core.doctor.DiagnosticRequest;
+import org.personalcontainers.core.doctor.SecretRedactor;
+import org.personalcontainers.core.doctor.SupportFiles;
+import org.personalcontainers.core.health.DiagnosticResult;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.SettingName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StackSpec;
+import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.certificates.RequiredCertificates;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+
+/** Runs the diagnostics from this manager's copy of the state, so it needs no quorum. */
+public final class ClusterDoctor {
+  /** Longer than an agent needs, and shorter than pcctl waits. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(33);
+
+  private static final int THREADS = 8;
+
+  private final ApiContext context;
+
+  public ClusterDoctor(ApiContext context) {
+    this.context = context;
+  }
+
+  public DiagnosticReport run() {
+    ClusterState state = context.state();
+    // A DNS lookup would block the carrier of a virtual thread.
+    ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    try {
+      List<CompletableFuture<DiagnosticReport>> nodes =
+          state.spec().nodes().values().stream()
+              .map(
+                  node ->
+                      CompletableFuture.supplyAsync(
+                          () -> askAgent(state.spec(), node), Thread::startVirtualThread))
+              .toList();
+      List<CompletableFuture<DiagnosticResult>> ingress = probeIngress(state, threads);
+      List<NodeName> responded =
+          nodes.stream().flatMap(node -> node.join().nodes().stream()).toList();
+      Stream<DiagnosticResult> ofReachableNodes =
+          ingress.stream()
+              .map(CompletableFuture::join)
+              .filter(result -> result.node().map(responded::contains).orElse(true));
+      return new DiagnosticReport(
+          responded,
+          Stream.concat(
+                  nodes.stream().flatMap(node -> node.join().results().stream()), ofReachableNodes)
+              .toList());
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private DiagnosticReport askAgent(ClusterSpec spec, NodeSpec node) {
+    DiagnosticCheck check = DiagnosticCheck.on(node.name(), "agent");
+    var call = AgentEndpoints.RUN_DIAGNOSTICS.call(DiagnosticRequest.of(spec, node.name()));
+    try {
+      DiagnosticReport report = context.agents().send(node, call, TIMEOUT);
+      List<DiagnosticResult> results = new ArrayList<>(report.results());
+      results.addFirst(check.passed("The agent responds."));
+      return new DiagnosticReport(List.of(node.name()), results);
+    } catch (IOException e) {
+      return new DiagnosticReport(
+          List.of(),
+          List.of(
+              check.failed(
+                  "The agent did not run the checks: " + e.getMessage() + ".",
+                  "Check the node's power and network. If it is running, run there: pcctl cluster doctor --local")));
+    }
+  }
+
+  private List<CompletableFuture<DiagnosticResult>> probeIngress(
+      ClusterState state, ExecutorService threads) {
+    if (StackCatalogue.INGRESS_STACKS.stream()
+        .noneMatch(stack -> state.stacks().get(stack) instanceof DesiredStack.Running)) {
+      return List.of(
+          CompletableFuture.completedFuture(
+              DiagnosticCheck.ofCluster("ingress").skipped("No ingress stack is deployed.")));
+    }
+    List<NodeSpec> nodes =
+        state.spec().nodes().values().stream()
+            .filter(node -> state.spec().ingress().isIngressNode(node.name()))
+            .filter(node -> node.availability() == Availability.ACTIVE)
+            .toList();
+    PlanningInput input = context.planningInput(state);
+    Set<CertificateDomain> internal =
+        RequiredCertificates.internalOnly(input, StackRepository.of(context));
+    List<CertificateDomain> domains =
+        RequiredCertificates.running(input, StackRepository.of(context)).stream()
+            .filter(domain -> !domain.isWildcard())
+            .toList();
+    Optional<String> host =
+        domains.stream()
+            .filter(domain -> !internal.contains(domain))
+            .map(CertificateDomain::value)
+            .findFirst();
+    IngressDiagnostics ingress = IngressDiagnostics.SYSTEM;
+    List<CompletableFuture<DiagnosticResult>> probes = new ArrayList<>();
+    for (NodeSpec node : nodes) {
+      probes.add(
+          start(
+              DiagnosticCheck.on(node.name(), "ingress"),
+              () -> ingress.checkNode(node, host),
+              threads));
+    }
+    for (CertificateDomain domain : domains) {
+      probes.add(
+          start(
+              DiagnosticCheck.ofCluster("domain"),
+              () -> ingress.checkDomain(domain.value(), internal.contains(domain), nodes),
+              threads));
+    }
+    return probes;
+  }
+
+  private static CompletableFuture<DiagnosticResult> start(
+      DiagnosticCheck check, Supplier<DiagnosticResult> probe, ExecutorService threads) {
+    return CompletableFuture.supplyAsync(probe, threads)
+        .completeOnTimeout(
+            check.skipped("The check did not finish in time."),
+            TIMEOUT.toSeconds(),
+            TimeUnit.SECONDS);
+  }
+
+  /** Returns the node's files without the secrets that only managers know. */
+  public SupportFiles supportFiles(NodeName name) {
+    NodeSpec node = context.state().spec().nodes().get(name);
+    if (node == null) {
+      throw ApiException.notFound("no such node: \"" + name + "\"", ApiParameters.NODE.remedy());
+    }
+    try {
+      return redact(
+          context.agents().send(node, AgentEndpoints.GET_SUPPORT_FILES.call(), TIMEOUT).files());
+    } catch (IOException e) {
+      throw ApiException.unavailable(
+          "cannot get the support files of " + name + ": " + e.getMessage(),
+          "run on that node: sudo pcctl cluster doctor --local --bundle FILE");
+    }
+  }
+
+  /** Adds the spec to the files, and removes all secrets. */
+  public SupportFiles supportFiles(Map<String, String> files) {
+    Map<String, String> all = new TreeMap<>(files);
+    all.put("cluster.yml", ClusterYaml.print(withoutSettings(context.state().spec())));
+    return redact(all);
+  }
+
+  /** Copies only the sections that cannot contain a credential. */
+  private static ClusterSpec withoutSettings(ClusterSpec spec) {
+    SortedMap<StackName, StackSpec> stacks = new TreeMap<>();
+    for (StackSpec stack : spec.stacks().values()) {
+      SortedMap<SettingName, String> settings = new TreeMap<>(stack.settings());
+      settings.replaceAll((_, _) -> SecretRedactor.REDACTED);
+      stacks.put(stack.name(), new StackSpec(stack.name(), settings));
+    }
+    return ClusterSpec.builder(spec.cluster(), spec.nodes())
+        .managers(spec.managers())
+        .networks(spec.networks())
+        .firewall(spec.firewall())
+        .storage(spec.storage())
+        .failover(spec.failover())
+        .ingress(spec.ingress())
+        .stacks(stacks)
+        .build();
+  }
+
+  private SupportFiles redact(Map<String, String> files) {
+    return StoredSecrets.redactor(context.state(), context.cluster().documents()).redact(files);
+  }
+}

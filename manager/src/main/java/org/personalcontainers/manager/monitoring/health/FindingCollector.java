@@ -1,0 +1,94 @@
+package org.personalcontainers.manager.monitoring.health;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.NodeName;
+
+/** Collects the findings of one evaluation. The first finding for a code and subject is kept. */
+final class FindingCollector {
+  private final Instant now;
+  private final List<Finding> findings = new ArrayList<>();
+  private final Set<NodeName> explained = new HashSet<>();
+
+  FindingCollector(Instant now) {
+    this.now = now;
+  }
+
+  void add(
+      FindingCode code,
+      Severity severity,
+      EventSubject subject,
+      String message,
+      String remedy,
+      EventSubject... affected) {
+    if (!has(subject, code)) {
+      findings.add(
+          new Finding(code, severity, subject, now, message, remedy, List.of(affected), true));
+    }
+  }
+
+  /** Adds a consequence to the message of the subject's first finding. */
+  void appendToMessage(EventSubject subject, String sentence, EventSubject... affected) {
+    findings.stream()
+        .filter(finding -> finding.subject().equals(subject) && finding.severity() != Severity.INFO)
+        .findFirst()
+        .ifPresent(
+            cause ->
+                findings.set(
+                    findings.indexOf(cause),
+                    new Finding(
+                        cause.code(),
+                        cause.severity(),
+                        subject,
+                        cause.since(),
+                        cause.message() + " " + sentence,
+                        cause.remedy(),
+                        Stream.concat(cause.affected().stream(), Stream.of(affected)).toList(),
+                        true)));
+  }
+
+  /** Returns whether any subject has one of these codes. */
+  boolean has(FindingCode... codes) {
+    return findings.stream().anyMatch(finding -> List.of(codes).contains(finding.code()));
+  }
+
+  boolean has(EventSubject subject, FindingCode... codes) {
+    return findings.stream()
+        .anyMatch(
+            finding ->
+                finding.subject().equals(subject) && List.of(codes).contains(finding.code()));
+  }
+
+  /**
+   * Returns whether a finding already explains why the node's tasks, bricks or manager are down.
+   */
+  boolean explainsOutageOf(NodeName node) {
+    return explained.contains(node)
+        || has(
+            EventSubject.node(node),
+            FindingCode.NODE_UNREACHABLE,
+            FindingCode.AGENT_UNRESPONSIVE,
+            FindingCode.NODE_IDENTITY_LOST,
+            FindingCode.PORT_BLOCKED,
+            FindingCode.NETWORK_PARTITION,
+            FindingCode.DISK_FULL,
+            FindingCode.DISK_READ_ONLY);
+  }
+
+  /** Records that a finding about another subject also explains an outage of this node. */
+  void markOutageExplained(NodeName node) {
+    explained.add(node);
+  }
+
+  List<Finding> all() {
+    return List.copyOf(findings);
+  }
+}

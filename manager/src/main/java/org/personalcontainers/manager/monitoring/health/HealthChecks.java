@@ -1,0 +1,78 @@
+package org.personalcontainers.manager.monitoring.health;
+
+import java.util.List;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.manager.control.reconciler.InternalErrors;
+
+/** All health checks. Causes come before their consequences. */
+final class HealthChecks {
+  private static final List<HealthCheck> ALL =
+      List.of(
+          // Quorum and identity
+          new RevokedManagerHealthCheck(),
+          new QuorumHealthCheck(),
+          new IdentityHealthCheck(),
+
+          // Network
+          new NetworkHealthCheck(),
+
+          // Nodes
+
+          new NodeHealthCheck(),
+
+          // Machines
+          new DiskHealthCheck(),
+          new MemoryHealthCheck(),
+          new RaspberryPiHealthCheck(),
+          new ClockHealthCheck(),
+          new HostConfigurationHealthCheck(),
+
+          // Managers
+          new LeaderConnectionHealthCheck(),
+          new ManagerHealthCheck(),
+          new VersionHealthCheck(),
+
+          // Volumes
+          new StorageCertificateHealthCheck(),
+          new VolumeDataHealthCheck(),
+          new VolumeHealthCheck(),
+          new VolumeAdviceHealthCheck(),
+
+          // Services and certificates
+          new DeploymentHealthCheck(),
+          new ServiceHealthCheck(),
+          new CertificateHealthCheck(),
+          new IngressHealthCheck(),
+          new RequestPathHealthCheck(),
+
+          // Alerts
+          new AlertHealthCheck(),
+
+          // Reconciliation
+          new SwarmHealthCheck(),
+          new OperationHealthCheck(),
+          new ReconciliationHealthCheck());
+
+  private HealthChecks() {}
+
+  static List<Finding> evaluate(HealthInput input) {
+    FindingCollector findings = new FindingCollector(input.now());
+    for (HealthCheck check : ALL) {
+      try {
+        check.check(input, findings);
+      } catch (RuntimeException e) {
+        findings.add(
+            FindingCode.HEALTH_UNKNOWN,
+            Severity.WARNING,
+            EventSubject.CLUSTER,
+            "%s failed: %s."
+                .formatted(check.getClass().getSimpleName(), InternalErrors.describe(e)),
+            "The other findings are still valid. Please report this bug.");
+      }
+    }
+    return findings.all();
+  }
+}

@@ -1,0 +1,74 @@
+package org.personalcontainers.manager.monitoring.health;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.InternalIngress;
+import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.InternalIngressStatus;
+import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+
+/** Reports an internal entry point that does not listen, and stacks that do not match it. */
+final class IngressHealthCheck implements HealthCheck {
+  @Override
+  public void check(HealthInput input, FindingCollector findings) {
+    Optional<InternalIngress> internal = input.cluster().spec().ingress().internal();
+    internal.ifPresent(config -> checkListeners(config, input, findings));
+    for (InternalIngressCheck.Mismatch mismatch :
+        InternalIngressCheck.mismatches(input.cluster(), new StackRepository(input.documents()))) {
+      findings.add(
+          FindingCode.INGRESS_MISMATCH,
+          Severity.WARNING,
+          EventSubject.Kind.STACK.named(mismatch.stack()),
+          "Stack %s does not match cluster.yml: %s.%s"
+              .formatted(
+                  mismatch.stack(),
+                  mismatch.problem(),
+                  mismatch.outdated() && internal.isPresent()
+                      ? " Its admin tools belong on the internal entry point, but may still be public."
+                      : ""),
+          ReconciliationHealthCheck.capitalize(mismatch.remedy()));
+    }
+  }
+
+  private static void checkListeners(
+      InternalIngress config, HealthInput input, FindingCollector findings) {
+    List<InternalIngressStatus> listeners = new ArrayList<>();
+    for (NodeStatus status : input.cluster().statuses().values()) {
+      Optional<InternalIngressStatus> listener =
+          status
+              .host()
+              .ifKnown()
+              .flatMap(HostStatus::internalIngress)
+              .filter(found -> found.config().equals(config));
+      listener.ifPresent(listeners::add);
+      listener
+          .flatMap(InternalIngressStatus::problem)
+          .ifPresent(
+              problem ->
+                  findings.add(
+                      FindingCode.INTERNAL_INGRESS_UNAVAILABLE,
+                      Severity.WARNING,
+                      EventSubject.node(status.node()),
+                      "The internal entry point is unavailable on %s: cannot listen on %s: %s."
+                          .formatted(status.node(), config, problem),
+                      "Free the port, or change ingress.internal.port"));
+    }
+    if (!listeners.isEmpty()
+        && listeners.stream().allMatch(InternalIngressStatus.idle(config)::equals)
+        && !findings.has(FindingCode.NODE_UNREACHABLE, FindingCode.QUORUM_LOST)) {
+      findings.add(
+          FindingCode.INTERNAL_INGRESS_UNAVAILABLE,
+          Severity.WARNING,
+          EventSubject.CLUSTER,
+          "The internal entry point is unavailable: no reachable ingress node has the address %s."
+              .formatted(InternalIngress.format(config.addresses())),
+          "Start the VPN that provides it, or change ingress.internal.address");
+    }
+  }
+}

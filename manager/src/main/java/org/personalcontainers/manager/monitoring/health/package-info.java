@@ -1,0 +1,2 @@
+/** Evaluates the health checks and tracks their findings. */
+package org.personalcontainers.manager.monitoring.health;

@@ -1,0 +1,2 @@
+/** The manager's Prometheus metrics. */
+package org.personalcontainers.manager.monitoring.metrics;

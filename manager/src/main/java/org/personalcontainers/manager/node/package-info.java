@@ -1,2 +1,0 @@
-/** Checks whether a node can be drained or removed. */
-package org.personalcontainers.manager.node;

@@ -1,2 +1,0 @@
-/** Starts, cancels and shows long-running operations. */
-package org.personalcontainers.manager.operation;

@@ -1,2 +1,0 @@
-/** Previews a change by running the planner repeatedly on the predicted results of its steps. */
-package org.personalcontainers.manager.preview;

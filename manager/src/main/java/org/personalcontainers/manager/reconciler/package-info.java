@@ -1,5 +1,0 @@
-/**
- * The leader's control loop: observe, plan, record intent, dispatch, repeat. Start reading at
- * {@code Reconciler}, then {@code LeaderLoop}.
- */
-package org.personalcontainers.manager.reconciler;

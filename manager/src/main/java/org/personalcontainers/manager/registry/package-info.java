@@ -1,2 +1,0 @@
-/** Registry logins, and the requests that the leader sends to registries. */
-package org.personalcontainers.manager.registry;

@@ -1,2 +1,0 @@
-/** Sets and removes secrets, and updates the stacks that use them. */
-package org.personalcontainers.manager.secret;

@@ -1,2 +1,0 @@
-/** Validates and applies changes to cluster.yml, including the stacks that it declares. */
-package org.personalcontainers.manager.spec;

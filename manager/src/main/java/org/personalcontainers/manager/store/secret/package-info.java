@@ -1,0 +1,2 @@
+/** Stores the values of secrets. */
+package org.personalcontainers.manager.store.secret;

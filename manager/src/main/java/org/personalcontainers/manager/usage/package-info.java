@@ -1,2 +1,0 @@
-/** Measures the resource usage of nodes and services, and stores its history in memory. */
-package org.personalcontainers.manager.usage;

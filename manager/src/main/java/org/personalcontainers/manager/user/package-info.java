@@ -1,2 +1,0 @@
-/** Users, their credentials and their roles. */
-package org.personalcontainers.manager.user;

@@ -1,0 +1,118 @@
+package org.personalcontainers.manager.workload.check;
+
+import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.personalcontainers.core.compose.ExternalResource;
+import org.personalcontainers.core.compose.ExternalResource.Kind;
+import org.personalcontainers.core.compose.yaml.ExternalReferences.Reference;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.spec.tree.ParseContext;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+
+/**
+ * Checks that the external networks, configs and secrets of a stack exist. Docker would report a
+ * missing one only after it has created a part of the stack.
+ */
+public record ExternalResourceCheck(ApiContext context) {
+
+  /**
+   * Returns a warning for each resource that cannot be checked now.
+   *
+   * @throws ApiException if a resource does not exist
+   */
+  public List<String> validate(String file, List<Reference> references) {
+    List<FileProblem> problems = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    for (Kind kind : Kind.values()) {
+      Set<String> existing = managedNames(kind);
+      List<Reference> unmanaged =
+          references.stream()
+              .filter(found -> found.resource().kind() == kind)
+              .filter(found -> !existing.contains(found.resource().name()))
+              .toList();
+      try {
+        if (!unmanaged.isEmpty()) {
+          var call = AgentEndpoints.LIST_RESOURCES.with(AgentEndpoints.KIND, kind);
+          existing.addAll(context.agents().send(swarmManager(), call).names());
+        }
+        unmanaged.stream()
+            .filter(found -> !existing.contains(found.resource().name()))
+            .limit(ParseContext.MAX_PROBLEMS)
+            .forEach(found -> problems.add(missing(file, found, existing)));
+      } catch (IOException e) {
+        unmanaged.stream()
+            .limit(ParseContext.MAX_PROBLEMS)
+            .map(found -> "cannot check that external " + found.resource() + " exists: ")
+            .forEach(text -> warnings.add(text + e.getMessage()));
+      }
+    }
+    if (!problems.isEmpty()) {
+      problems.sort(Comparator.comparingInt(FileProblem::line));
+      throw ApiException.invalidStack(
+              problems.stream().map(FileProblem::withRemedyLine).toList(), "")
+          .at(problems);
+    }
+    return warnings;
+  }
+
+  /** Returns the resources that the cluster creates itself. They need not exist yet. */
+  private Set<String> managedNames(Kind kind) {
+    Set<String> names = new TreeSet<>();
+    switch (kind) {
+      case NETWORK -> context.state().spec().networks().keySet().forEach(n -> names.add(n.value()));
+      case SECRET -> StackRepository.of(context).secrets().forEach(s -> names.add(s.value()));
+      case CONFIG -> {}
+    }
+    return names;
+  }
+
+  private NodeSpec swarmManager() throws IOException {
+    return context
+        .lastPass()
+        .input()
+        .swarm()
+        .flatMap(swarm -> Optional.ofNullable(context.state().spec().nodes().get(swarm.via())))
+        .orElseThrow(() -> new IOException("no swarm manager is reachable"));
+  }
+
+  private static FileProblem missing(String file, Reference reference, Set<String> existing) {
+    ExternalResource resource = reference.resource();
+    String name = resource.name();
+    String remedy =
+        switch (resource.kind()) {
+          case NETWORK ->
+              "create it, add \"%s: {}\" under networks: in cluster.yml: pcctl cluster edit"
+                  .formatted(name);
+          case SECRET -> "create it, run: pcctl secret set " + name;
+          case CONFIG ->
+              "create it, replace external with file: ./FILE, or run on a manager node: docker"
+                  + " config create %s FILE".formatted(name);
+        };
+    Optional<String> similar =
+        SpellingSuggester.suggest(name, existing)
+            .or(() -> existing.stream().filter(other -> isRelated(name, other)).findFirst());
+    return reference.problem(
+        file,
+        "external " + resource + " does not exist",
+        similar.map(other -> "did you mean " + quoted(other) + "? Otherwise, to ").orElse("to ")
+            + remedy);
+  }
+
+  /** Public files call the ingress network proxy, traefik or traefik-public. */
+  private static boolean isRelated(String name, String existing) {
+    return existing.startsWith(name + "_")
+        || (name.contains("traefik") && existing.endsWith("_traefik"));
+  }
+}

@@ -1,0 +1,142 @@
+package org.personalcontainers.manager.workload.deploy;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.personalcontainers.core.api.Catalogue;
+import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.StackSetting;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
+
+/** The settings of a built-in stack in this cluster. */
+public record CatalogueStack(ApiContext context, StackName name, String text) {
+  public static Catalogue list(ApiContext context) {
+    return new Catalogue(
+        StackCatalogue.NAMES.stream()
+            .map(StackName::new)
+            .map(
+                name ->
+                    new Catalogue.Entry(
+                        name,
+                        StackCatalogue.description(name.value()),
+                        new StackStateLookup(context, name).currentContent().isPresent()))
+            .toList());
+  }
+
+  public static CatalogueStack of(ApiContext context, StackName name) {
+    return StackCatalogue.find(name.value())
+        .map(bytes -> new CatalogueStack(context, name, new String(bytes, StandardCharsets.UTF_8)))
+        .orElseThrow(
+            () ->
+                ApiException.notFound(
+                    "no built-in stack is named \"" + name + "\"",
+                    "use one of: " + String.join(", ", StackCatalogue.NAMES)));
+  }
+
+  public Catalogue.Form form() {
+    VariableValues known = knownValues();
+    SortedMap<VariableName, VariableValue> visible = new TreeMap<>(known.byName());
+    visible.values().removeIf(StackHistoryView::isSecret);
+    return new Catalogue.Form(
+        name,
+        StackCatalogue.description(name.value()),
+        StackCatalogue.readme(name.value()),
+        ComposeYaml.settings(text, new VariableValues(visible)).stream()
+            .map(setting -> describe(setting, known.find(setting.name())))
+            .toList(),
+        StackCatalogue.INGRESS_STACKS.contains(name)
+            && context.state().spec().ingress().email().isEmpty());
+  }
+
+  private Catalogue.Setting describe(StackSetting setting, Optional<VariableValue> known) {
+    boolean hidden =
+        setting.isSecret()
+            || setting.kind() == StackSetting.Kind.LOGIN
+            || known.filter(StackHistoryView::isSecret).isPresent();
+    Optional<String> value = known.or(setting::defaultValue).map(VariableValue::reveal);
+    return new Catalogue.Setting(
+        setting.name(),
+        setting.kind(),
+        setting.question(),
+        value.filter(_ -> !hidden).map(found -> normalize(setting, found)),
+        value.isEmpty() && !setting.isPassword(),
+        setting.isPrompted(),
+        hidden && known.filter(found -> !found.reveal().isEmpty()).isPresent(),
+        specValues().find(setting.name()).isPresent(),
+        setting.when());
+  }
+
+  /** A value from cluster.yml can be invalid. The deployment reports that. */
+  private static String normalize(StackSetting setting, String value) {
+    try {
+      return setting.parse(value).reveal();
+    } catch (InvalidValueException invalid) {
+      return value;
+    }
+  }
+
+  private VariableValues specValues() {
+    return SpecStackSettings.of(context.state().spec(), name).values();
+  }
+
+  private Optional<StackRevision> current() {
+    return new StackUpdater(context, name).currentRevision();
+  }
+
+  /** Returns what a deployment uses for the settings that the request omits. */
+  private VariableValues knownValues() {
+    return VariableValues.merge(
+        specValues(),
+        current().map(StackRevision::settingValues).orElse(VariableValues.NONE),
+        VariableValues.builtIn(name),
+        SpecStackSettings.defaults(context.state().spec(), name));
+  }
+
+  /** The request has no files, because {@link RequestFiles} reads them from the catalogue. */
+  public PreparedDeployment prepare(Map<String, String> texts) {
+    VariableValues known = knownValues();
+    List<StackSetting> settings = ComposeYaml.settings(text, known);
+    List<String> names = settings.stream().map(setting -> setting.name().value()).toList();
+    VariableValues given = FormValues.parse(texts, settings, known);
+    for (String key : texts.keySet()) {
+      if (!names.contains(key)) {
+        throw ApiException.unprocessable(
+            "values." + key + ": unknown setting", "use one of: " + String.join(", ", names));
+      }
+    }
+    VariableValues all = VariableValues.merge(given, known);
+    for (StackSetting setting : settings) {
+      if (setting.defaultText().isEmpty()
+          && !setting.isPassword()
+          && setting.isApplicable(all)
+          && all.find(setting.name()).filter(value -> !value.reveal().isEmpty()).isEmpty()) {
+        throw ApiException.unprocessable(
+            "values." + setting.name() + ": a value is required",
+            "use " + setting.kind().expected());
+      }
+    }
+    return new PreparedDeployment(
+        new DeployStackRequest(name.value(), text, given.byName(), new TreeMap<>()),
+        Optional.empty(),
+        current().filter(last -> !last.text().equals(text)).stream()
+            .map(
+                last ->
+                    "the built-in compose file replaces the different one of revision "
+                        + last.number())
+            .toList());
+  }
+}

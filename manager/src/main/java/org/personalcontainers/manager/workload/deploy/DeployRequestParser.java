@@ -1,0 +1,348 @@
+package org.personalcontainers.manager.workload.deploy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.BindMapping;
+import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.cert.CertificateDomain;
+import org.personalcontainers.core.cert.TraefikHostNames;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.LocalFilePath;
+import org.personalcontainers.core.compose.RenderResult;
+import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackSetting;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.ExternalReferences;
+import org.personalcontainers.core.compose.yaml.IpvsFallback;
+import org.personalcontainers.core.compose.yaml.NetworkEncryption;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.status.MachineStatus;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.Attribution;
+import org.personalcontainers.manager.control.request.NameListFormatter;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentSet;
+import org.personalcontainers.manager.store.encryption.StoreEncryption;
+import org.personalcontainers.manager.workload.check.FixedAddressCheck;
+import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.ownership.StackOwnership;
+import org.personalcontainers.manager.workload.stack.LocalBindPlan;
+import org.personalcontainers.manager.workload.stack.RequestFiles;
+import org.personalcontainers.manager.workload.stack.StackFileRepository;
+import org.personalcontainers.manager.workload.stack.StackPasswords;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRevision;
+
+/**
+ * Parses and validates a submitted compose file.
+ *
+ * @param repository the repository that will store it
+ * @param specSettings the stack's settings from cluster.yml
+ * @param previous the stack's previous revision
+ */
+public record DeployRequestParser(
+    StackRepository repository,
+    StackName name,
+    SpecStackSettings specSettings,
+    Optional<StackRevision> previous,
+    VolumePlacement placement) {
+  /** Leaves room for the encryption overhead. */
+  private static final int MAX_REVISION_BYTES =
+      DocumentSet.MAX_DOCUMENT_BYTES - StoreEncryption.OVERHEAD;
+
+  /**
+   * A valid, deployable stack revision.
+   *
+   * @param hostNames the host names that it serves over HTTPS
+   * @param files the documents that must be stored before the revision
+   * @param generated the passwords that were generated for this revision
+   */
+  public record Parsed(
+      StackRevision revision,
+      List<String> warnings,
+      SortedSet<CertificateDomain> hostNames,
+      List<ExternalReferences.Reference> externals,
+      List<BindMapping> mounts,
+      Map<DocumentName, String> files,
+      SortedMap<VariableName, String> generated) {
+    @Override
+    public String toString() {
+      return "Parsed[" + revision + "]";
+    }
+  }
+
+  public Parsed parse(DeployStackRequest request, ClusterSpec spec, Attribution attribution) {
+    return parse(request, spec, attribution, Optional.empty());
+  }
+
+  /** With an edit, the local files come from its base revision instead of the request. */
+  Parsed parse(
+      DeployStackRequest request,
+      ClusterSpec spec,
+      Attribution attribution,
+      Optional<StackEdit> edit) {
+    if (specSettings.variables().containsKey(SpecStackSettings.DOMAIN_VARIABLE)
+        && StackExtensions.mentionsRegistryLogin(request.text())) {
+      return parseWithFixedDomain(request, spec, attribution, edit);
+    }
+    LocalBindPlan binds = new LocalBindPlan(name, spec);
+    Map<DocumentName, String> largeFiles = new TreeMap<>();
+    checkNoConflictWithSpec(request);
+    VariableValues settingValues = settingValues(request);
+    VariableValues given =
+        VariableValues.merge(
+            specSettings.values(),
+            settingValues,
+            new VariableValues(request.values()),
+            VariableValues.builtIn(name));
+    StackPasswords.Resolved passwords =
+        new StackPasswords(repository, name).resolve(request.text(), given, previous);
+    VariableValues values = VariableValues.merge(passwords.values(), given);
+    return switch (ComposeYaml.parse(request.file(), request.text(), values)) {
+      case ComposeParseResult.Invalid(List<FileProblem> problems) ->
+          throw ApiException.invalidStack(problems);
+      case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
+        new FixedAddressCheck(spec, placement.input()).validate(request.text(), file);
+        List<String> unencrypted = new ArrayList<>();
+        List<NodeName> withoutIpsec = nodesWhere(MachineStatus::ipsec, Optional.of(false));
+        IpvsFallback.Result routed =
+            withIpvsFallback(NetworkEncryption.resolve(file, withoutIpsec, unencrypted::add));
+        RenderedServices services = new RenderedServices(routed.file());
+        for (ServiceName service : file.services().keySet()) {
+          if (!new RenderedServices(file).hasHostPort(service)) {
+            ServiceOverrider.requireNodeForEachReplica(
+                services, service, services.replicas(service).orElse(1), spec);
+          }
+        }
+        boolean isOwned = StackOwnership.read(repository.documents()).of(name).isPresent();
+        VolumePlacement.Placed placed =
+            placement.place(
+                name, isOwned ? ComposeYaml.withoutRawSockets(routed.file()) : routed.file());
+        StackEdit.Input input =
+            edit.map(base -> base.withFiles(request, placed.file()))
+                .orElseGet(() -> new StackEdit.Input(request, placed.file()));
+        yield new Parsed(
+            render(
+                input.request(),
+                input.file(),
+                VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
+                attribution,
+                binds,
+                largeFiles),
+            Stream.of(
+                    warnings(request, warnings),
+                    unencrypted,
+                    routed.warnings(),
+                    placed.warnings(),
+                    passwords.warnings())
+                .flatMap(List::stream)
+                .toList(),
+            TraefikHostNames.of(file),
+            ExternalReferences.of(file),
+            binds.mappings(),
+            largeFiles,
+            passwords.generated());
+      }
+    };
+  }
+
+  /**
+   * Applies the fallback if a node lacks IPVS. A stack that has the fallback keeps it until every
+   * node is known to have IPVS, so that an unreachable node does not change its services.
+   */
+  private IpvsFallback.Result withIpvsFallback(ComposeFile file) {
+    List<NodeName> lacking = nodesWhere(MachineStatus::ipvs, Optional.of(false));
+    List<NodeName> unknown = nodesWhere(MachineStatus::ipvs, Optional.empty());
+    if (!lacking.isEmpty()) {
+      return IpvsFallback.apply(file, "IPVS is missing on " + NameListFormatter.format(lacking));
+    }
+    return !unknown.isEmpty()
+            && previous.map(StackRevision::stack).filter(IpvsFallback::isApplied).isPresent()
+        ? IpvsFallback.apply(
+            file, "IPVS may still be missing on " + NameListFormatter.format(unknown))
+        : new IpvsFallback.Result(file, List.of());
+  }
+
+  /** Returns the nodes for which a kernel feature has the given value; empty means unknown. */
+  private List<NodeName> nodesWhere(
+      Function<MachineStatus, Optional<Boolean>> feature, Optional<Boolean> value) {
+    PlanningInput input = placement.input();
+    return input.spec().nodes().keySet().stream()
+        .filter(
+            node ->
+                input
+                    .status(node)
+                    .flatMap(status -> status.machine().ifKnown())
+                    .flatMap(feature)
+                    .equals(value))
+        .toList();
+  }
+
+  /**
+   * Stores the ingress domain as if the user had set it. A registry's domain is part of image
+   * names, so it must not follow later changes.
+   */
+  private Parsed parseWithFixedDomain(
+      DeployStackRequest request,
+      ClusterSpec spec,
+      Attribution attribution,
+      Optional<StackEdit> edit) {
+    SortedMap<VariableName, String> variables = new TreeMap<>(specSettings.variables());
+    SortedMap<VariableName, VariableValue> values = new TreeMap<>(request.values());
+    VariableName domain = SpecStackSettings.DOMAIN_VARIABLE;
+    values.put(domain, new VariableValue.Plain(Objects.requireNonNull(variables.remove(domain))));
+    SpecStackSettings others = new SpecStackSettings(specSettings.settings(), variables);
+    return new DeployRequestParser(repository, name, others, previous, placement)
+        .parse(
+            new DeployStackRequest(
+                request.file(),
+                request.text(),
+                values,
+                request.files(),
+                request.binds(),
+                request.compression()),
+            spec,
+            attribution,
+            edit);
+  }
+
+  /**
+   * Returns the values of the file's documented settings, from this request or the previous
+   * revision. Values from cluster.yml are excluded, so that they are stored only there.
+   */
+  private VariableValues settingValues(DeployStackRequest request) {
+    VariableValues supplied =
+        VariableValues.merge(
+            new VariableValues(request.values()),
+            previous.map(StackRevision::settingValues).orElse(VariableValues.NONE));
+    SortedMap<VariableName, VariableValue> settingValues = new TreeMap<>();
+    for (StackSetting setting : ComposeYaml.settings(request.text(), supplied)) {
+      if (specSettings.values().find(setting.name()).isEmpty()) {
+        supplied
+            .find(setting.name())
+            .ifPresent(value -> settingValues.put(setting.name(), markSecret(setting, value)));
+      }
+    }
+    return new VariableValues(settingValues);
+  }
+
+  /** Adds the values in this request for any other variables that the file uses. */
+  private static VariableValues valuesToStore(
+      DeployStackRequest request, VariableValues settingValues) {
+    SortedMap<VariableName, VariableValue> used = new TreeMap<>(request.values());
+    used.keySet()
+        .removeIf(
+            variable ->
+                !request.text().contains(variable.value())
+                    && !variable.equals(VariableName.PROFILES));
+    return VariableValues.merge(settingValues, new VariableValues(used));
+  }
+
+  private static VariableValue markSecret(StackSetting setting, VariableValue value) {
+    return setting.isSecret() ? new VariableValue.Secret(value.reveal()) : value;
+  }
+
+  private List<String> warnings(DeployStackRequest request, List<FileProblem> parseWarnings) {
+    List<String> warnings =
+        new ArrayList<>(parseWarnings.stream().map(FileProblem::withRemedyLine).toList());
+    specSettings.values().byName().keySet().stream()
+        .filter(variable -> !request.text().contains(variable.value()))
+        .map(
+            unused ->
+                "cluster.yml sets "
+                    + unused
+                    + " for stack "
+                    + name
+                    + ", but the stack does not use it")
+        .forEach(warnings::add);
+    return warnings;
+  }
+
+  /** Rejects a value that conflicts with cluster.yml, because one of the two would be ignored. */
+  private void checkNoConflictWithSpec(DeployStackRequest request) {
+    List<String> problems =
+        request.values().entrySet().stream()
+            .filter(
+                entry ->
+                    specSettings
+                        .values()
+                        .find(entry.getKey())
+                        .filter(value -> !value.reveal().equals(entry.getValue().reveal()))
+                        .isPresent())
+            .map(
+                entry ->
+                    "the value of " + entry.getKey() + " conflicts with the value in cluster.yml")
+            .toList();
+    if (!problems.isEmpty()) {
+      throw ApiException.invalidStack(
+          problems, "deploy without this value, or change it in cluster.yml: pcctl cluster edit");
+    }
+  }
+
+  private StackRevision render(
+      DeployStackRequest request,
+      ComposeFile file,
+      VariableValues values,
+      Attribution attribution,
+      LocalBindPlan binds,
+      Map<DocumentName, String> largeFiles) {
+    RequestFiles files = new RequestFiles(request);
+    return switch (ComposeYaml.render(
+        binds.rewrite(file, request, files), name, files, repository.secrets())) {
+      case RenderResult.MissingFiles(List<LocalFilePath> paths) ->
+          throw ApiException.badRequest(
+              "files referenced by "
+                  + request.file()
+                  + " are missing from the request: "
+                  + NameListFormatter.format(paths),
+              "check that pcctl and the manager have the same version");
+      case RenderResult.Invalid(List<FileProblem> inEnvFiles) ->
+          throw ApiException.invalidStack(
+              inEnvFiles.stream().map(FileProblem::withRemedyLine).toList(),
+              "fix the file and try again");
+      case RenderResult.Ready(var stack, var services, SecretReferences secrets) ->
+          checkSize(
+              new StackRevision(
+                  repository.nextNumber(name),
+                  attribution.at(),
+                  attribution.by(),
+                  request.file(),
+                  request.text(),
+                  StackFileRepository.detach(name, binds.withConfigs(stack), largeFiles),
+                  services,
+                  Optional.of(secrets).filter(found -> !found.references().isEmpty()),
+                  Optional.of(values.byName()).filter(found -> !found.isEmpty()),
+                  specSettings));
+    };
+  }
+
+  private static StackRevision checkSize(StackRevision revision) {
+    if (revision.size() > MAX_REVISION_BYTES) {
+      throw ApiException.badRequest(
+          "the stack is too large: %d bytes without its large files, the limit is %d"
+              .formatted(revision.size(), MAX_REVISION_BYTES),
+          DeployStackRequest.TOO_LARGE_REMEDY);
+    }
+    return revision;
+  }
+}

@@ -1,0 +1,185 @@
+package org.personalcontainers.manager.workload.deploy;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.StackDetails;
+import org.personalcontainers.core.api.StackHistory;
+import org.personalcontainers.core.api.StackHistory.Status;
+import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.StackSource;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.cert.StackUrls;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackSetting;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackView;
+
+/** Builds the API representation of the revisions of one stack. */
+public record StackHistoryView(ApiContext context, StackName name) {
+  private static final String MASK = "***";
+  private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/@]*:.*@");
+
+  public StackHistory history() {
+    Map<Integer, Status> statuses = statuses();
+    return new StackHistory(
+        StackRepository.of(context).revisions(name).stream()
+            .map(revision -> entry(revision, statuses))
+            .toList());
+  }
+
+  /** Returns the requested revision, or else the one that runs. */
+  public StackDetails details(RequestContext request) {
+    Map<Integer, Status> statuses = statuses();
+    StackUpdater updater = new StackUpdater(context, name);
+    StackRevision revision =
+        request
+            .query(ApiParameters.STACK_REVISION)
+            .map(updater::revision)
+            .or(updater::effectiveRevision)
+            .orElseThrow(updater::notManaged);
+    SortedMap<VariableName, String> settings = settings(revision, request.caller().role());
+    SortedMap<VariableName, VariableValue> masked =
+        new TreeMap<>(VariableValues.builtIn(name).byName());
+    settings.forEach((variable, text) -> masked.put(variable, new VariableValue.Plain(text)));
+    return new StackDetails(
+        name,
+        entry(revision, statuses),
+        revision.text(),
+        settings,
+        revision.overrides(),
+        RenderedServices.parse(revision.stack().compose())
+            .map(
+                services ->
+                    StackUrls.of(services.file(), context.state().spec().ingress().internalPort()))
+            .orElseGet(List::of),
+        StackExtensions.notes(revision.text(), new VariableValues(masked)));
+  }
+
+  /** Returns the status of the current revision, and of the running one if it is another. */
+  private Map<Integer, Status> statuses() {
+    StackUpdater updater = new StackUpdater(context, name);
+    StackList.State state =
+        StackView.of(context, context.snapshot())
+            .of(name)
+            .map(StackList.Stack::state)
+            .orElse(StackList.State.UNKNOWN);
+    StackRevision current = updater.currentRevision().orElseThrow(updater::notManaged);
+    Map<Integer, Status> statuses = new TreeMap<>();
+    boolean isRestored =
+        state == StackList.State.ROLLED_BACK
+            && updater.lookup().running().flatMap(DesiredStack.Running::rollback).isPresent();
+    statuses.put(current.number(), isRestored ? Status.RUNNING : status(state));
+    updater.stillRunning().ifPresent(running -> statuses.put(running.number(), Status.RUNNING));
+    return statuses;
+  }
+
+  private static Status status(StackList.State state) {
+    return switch (state) {
+      case RUNNING, COMPLETED, MODIFIED -> Status.RUNNING;
+      case STARTING -> Status.STARTING;
+      case FAILED -> Status.FAILED;
+      case ROLLED_BACK -> Status.ROLLED_BACK;
+      case REMOVING, STOPPED -> Status.STOPPED;
+      case UNMANAGED, UNKNOWN -> Status.UNKNOWN;
+    };
+  }
+
+  private static StackHistory.Revision entry(
+      StackRevision revision, Map<Integer, Status> statuses) {
+    Status past = revision.rollbackReason().isPresent() ? Status.ROLLED_BACK : Status.SUPERSEDED;
+    return new StackHistory.Revision(
+        revision.number(),
+        revision.at(),
+        revision.by(),
+        revision.cause(),
+        revision.file(),
+        revision.images(),
+        statuses.getOrDefault(revision.number(), past),
+        revision.rollbackReason());
+  }
+
+  /**
+   * A variable that the file does not declare as a setting can hold a secret under any name, so
+   * only admins see its value.
+   */
+  private static SortedMap<VariableName, String> settings(StackRevision revision, UserRole role) {
+    VariableValues declared =
+        VariableValues.merge(revision.specSettings().values(), revision.settingValues());
+    SortedMap<VariableName, String> settings = new TreeMap<>();
+    VariableValues.merge(declared, revision.values())
+        .byName()
+        .forEach(
+            (variable, value) -> {
+              boolean isHidden =
+                  isSecret(value)
+                      || (declared.find(variable).isEmpty()
+                          && (role != UserRole.ADMIN || variable.isLikelySecret()));
+              settings.put(variable, isHidden && !value.reveal().isEmpty() ? MASK : value.reveal());
+            });
+    ComposeYaml.settings(revision.text(), declared).stream()
+        .filter(StackSetting::isPassword)
+        .forEach(password -> settings.remove(password.hashName()));
+    return settings;
+  }
+
+  static boolean isSecret(VariableValue value) {
+    return value instanceof VariableValue.Secret
+        || URL_WITH_PASSWORD.matcher(value.reveal()).find();
+  }
+
+  /** Before the first deployment, returns only the settings from cluster.yml. */
+  public StackSource source() {
+    StackUpdater updater = new StackUpdater(context, name);
+    Optional<StackRevision> revision =
+        updater
+            .lookup()
+            .currentContent()
+            .flatMap(content -> StackRepository.of(context).find(name, content));
+    VariableValues settings =
+        VariableValues.merge(
+            updater.specSettings().values(),
+            masked(revision),
+            VariableValues.builtIn(name),
+            SpecStackSettings.defaults(context.state().spec(), name));
+    return new StackSource(
+        revision.map(StackRevision::file).orElse(""),
+        revision.map(StackRevision::text).orElse(""),
+        settings.byName(),
+        revision.map(StackRevision::overrides).orElseGet(Collections::emptySortedMap));
+  }
+
+  /** Reveals only that a secret value is set. */
+  private static VariableValues masked(Optional<StackRevision> revision) {
+    SortedMap<VariableName, VariableValue> masked = new TreeMap<>();
+    revision
+        .map(StackRevision::settingValues)
+        .orElse(VariableValues.NONE)
+        .byName()
+        .forEach((name, value) -> masked.put(name, masked(value)));
+    return new VariableValues(masked);
+  }
+
+  /** An empty value stays empty, because it disables the parts of the file that depend on it. */
+  private static VariableValue masked(VariableValue value) {
+    return value instanceof VariableValue.Secret && !value.reveal().isEmpty()
+        ? new VariableValue.Secret("***")
+        : value;
+  }
+}

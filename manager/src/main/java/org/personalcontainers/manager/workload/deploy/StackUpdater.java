@@ -1,0 +1,540 @@
+package org.personalcontainers.manager.workload.deploy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.ApplySpecResult.Outcome;
+import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.app.AppComposeFile;
+import org.personalcontainers.core.cert.CertificateDomain;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServiceOverride;
+import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
+import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.history.LineDiff;
+import org.personalcontainers.manager.workload.check.ExternalResourceCheck;
+import org.personalcontainers.manager.workload.check.IngressStackCheck;
+import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.check.NetworkChangeWarnings;
+import org.personalcontainers.manager.workload.check.RetainedDataWarnings;
+import org.personalcontainers.manager.workload.check.TraefikNameCheck;
+import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
+import org.personalcontainers.manager.workload.ownership.StackOwnership;
+import org.personalcontainers.manager.workload.stack.ManualScale;
+import org.personalcontainers.manager.workload.stack.StackFileWriter;
+import org.personalcontainers.manager.workload.stack.StackPasswords;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
+
+/** Deploys, rolls back and removes one stack. */
+public record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup) {
+  public static final String NO_EMAIL = "ingress.email is not set in cluster.yml";
+
+  public StackUpdater(ApiContext context, StackName name) {
+    this(context, name, new StackStateLookup(context, name));
+  }
+
+  /**
+   * Deploys a compose file.
+   *
+   * @param check can refuse the new revision by throwing an {@link ApiException}
+   */
+  public DeployStackResult deploy(
+      DeployStackRequest request,
+      Optional<StackEdit> edit,
+      Consumer<StackRevision> check,
+      RequestContext apiRequest)
+      throws InterruptedException {
+    context.lastPass();
+    DeployRequestParser.Parsed parsed =
+        parser(request)
+            .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
+    StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
+    List<String> warnings = new ArrayList<>(parsed.warnings());
+    warnings.addAll(
+        new ExternalResourceCheck(context).validate(request.file(), parsed.externals()));
+    warnings.addAll(missingEmailWarnings(parsed.hostNames()));
+    warnings.addAll(missingIngressWarnings(parsed.hostNames()));
+    warnings.addAll(
+        new InternalIngressCheck(context.state().spec().ingress())
+            .validate(name, parsed.revision()));
+    warnings.addAll(haproxyWarnings(parsed.revision()));
+    warnings.addAll(networkWarnings(parsed.revision()));
+    StackOwnership.read(context.cluster().documents())
+        .of(name)
+        .filter(_ -> apiRequest.caller().role() == UserRole.ADMIN)
+        .ifPresent(
+            owner ->
+                warnings.add(
+                    "the stack belongs to user " + owner + ", who can read its data and secrets"));
+    // The file of an app is generated, so it has the updated image unless the user named another.
+    Map<ServiceName, ServiceOverride> updated =
+        effectiveRevision()
+            .filter(_ -> !request.file().startsWith(AppComposeFile.FILE_PREFIX))
+            .map(running -> running.updatedImagesFor(parsed.revision()))
+            .orElseGet(TreeMap::new);
+    updated.forEach(
+        (service, change) ->
+            warnings.add(
+                "service %s keeps its updated image %s; to use the image in the file, turn off its automatic updates"
+                    .formatted(service, change.image().orElseThrow().replaceFirst("@.*", ""))));
+    StackRevision revision =
+        edit.map(base -> base.complete(parsed.revision()))
+            .orElse(parsed.revision())
+            .withOverrides(updated);
+    // The check can contact a registry that the file names, so the file is authorized first.
+    validate(revision, apiRequest);
+    check.accept(revision);
+    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+      return submit(revision, warnings, apiRequest).withMounts(parsed.mounts());
+    }
+    DeployStackResult result =
+        new StackFileWriter(context)
+            .commitWith(parsed.files(), () -> submit(revision, warnings, apiRequest));
+    return result.outcome() == Outcome.CHANGED ? result.withPasswords(parsed.generated()) : result;
+  }
+
+  /** Without a certificate, browsers show a warning whose cause is not obvious. */
+  private List<String> missingEmailWarnings(SortedSet<CertificateDomain> names) {
+    return names.isEmpty() || context.state().spec().ingress().email().isPresent()
+        ? List.of()
+        : List.of(
+            "no certificate is ordered for "
+                + names.first()
+                + " because "
+                + NO_EMAIL
+                + "; to set it, run: pcctl cluster edit");
+  }
+
+  /** Only a warning, because the operator may run a different reverse proxy. */
+  private List<String> missingIngressWarnings(SortedSet<CertificateDomain> names) {
+    boolean hasIngress =
+        StackCatalogue.INGRESS_STACKS.contains(name)
+            || StackCatalogue.INGRESS_STACKS.stream()
+                .anyMatch(context.state().stacks()::containsKey);
+    return names.isEmpty() || hasIngress
+        ? List.of()
+        : List.of(
+            names.first()
+                + " is not reachable yet because the ingress (Traefik) is not deployed; to deploy"
+                + " it, run: pcctl stack deploy core");
+  }
+
+  /** A deployment of HAProxy itself affects all running stacks. */
+  private List<String> haproxyWarnings(StackRevision revision) {
+    SortedMap<StackName, RenderedStack> affected = new TreeMap<>();
+    if (name.equals(StackCatalogue.HAPROXY_STACK)) {
+      affected.putAll(
+          new TraefikNameCheck(context.state(), StackRepository.of(context), name, List.of())
+              .others());
+    } else if (context.state().stacks().get(StackCatalogue.HAPROXY_STACK)
+        instanceof DesiredStack.Running) {
+      affected.put(name, revision.stack());
+    }
+    return IngressStackCheck.haproxyWarnings(affected);
+  }
+
+  /** Services restart when a network definition changes, but the network itself stays the same. */
+  private List<String> networkWarnings(StackRevision revision) {
+    return currentRevision()
+        .filter(_ -> lookup.observed().isPresent())
+        .map(before -> new NetworkChangeWarnings(name, before).of(revision))
+        .orElseGet(List::of);
+  }
+
+  private DeployRequestParser parser(DeployStackRequest request) {
+    Optional<StackRevision> current = currentRevision();
+    VariableValues supplied =
+        VariableValues.merge(
+            new VariableValues(request.values()),
+            current.map(StackRevision::settingValues).orElse(VariableValues.NONE));
+    return new DeployRequestParser(
+        StackRepository.of(context),
+        name,
+        specSettings()
+            .withVariables(
+                context.state().spec(), context.state().stacks(), name, request.text(), supplied),
+        current,
+        VolumePlacement.of(context));
+  }
+
+  /** Redeploys the requested revision, or else the one before the current one. */
+  public DeployStackResult rollback(RequestContext apiRequest) throws InterruptedException {
+    context.lastPass();
+    // Read first, so that any concurrent deployment is detected at commit time.
+    int next = StackRepository.of(context).nextNumber(name);
+    if (lookup.currentContent().isEmpty()) {
+      throw notFound();
+    }
+    StackRevisionRetention retention = StackRevisionRetention.of(context, context.state(), name);
+    StackRevision target =
+        apiRequest
+            .query(ApiParameters.STACK_REVISION)
+            .map(this::revision)
+            .or(() -> rollbackTarget(retention))
+            .orElseThrow(
+                () ->
+                    ApiException.conflict(
+                        "stack \"" + name + "\" has no previous revision",
+                        "to deploy another file, run: pcctl stack deploy FILE --name " + name));
+    // If only a secret caused the failure, the file is good and must stay a rollback target.
+    int position = retention.hasSecretFailed() ? next : target.position();
+    RestoredRevision restored = RestoredRevision.of(context, name, target);
+    List<String> warnings = new ArrayList<>(restored.warnings());
+    target
+        .rollbackReason()
+        .map(reason -> "revision " + target.number() + " was rolled back earlier: " + reason)
+        .ifPresent(warnings::add);
+    return submit(
+        restored
+            .revision()
+            .redeployed(next, position, context.clock().instant(), apiRequest.actor())
+            .withCause(StackRevision.CauseKind.ROLLBACK, "rollback to " + target.number()),
+        restored.files(),
+        warnings,
+        apiRequest);
+  }
+
+  /** Stores the revision's large files first. */
+  DeployStackResult submit(
+      StackRevision revision,
+      Map<DocumentName, String> files,
+      List<String> warnings,
+      RequestContext apiRequest)
+      throws InterruptedException {
+    return files.isEmpty() || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN
+        ? submit(revision, warnings, apiRequest)
+        : new StackFileWriter(context)
+            .commitWith(files, () -> submit(revision, warnings, apiRequest));
+  }
+
+  /** Throws if the revision is not stored. */
+  StackRevision revision(long number) {
+    List<StackRevision> all = StackRepository.of(context).revisions(name);
+    return all.stream()
+        .filter(revision -> revision.number() == number)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                ApiException.notFound(
+                    "stack \"%s\" has no revision %d; stored revisions: %s"
+                        .formatted(
+                            name,
+                            number,
+                            all.reversed().stream()
+                                .map(stored -> String.valueOf(stored.number()))
+                                .collect(Collectors.joining(", "))),
+                    "to list revisions, run: pcctl stack history " + name));
+  }
+
+  /**
+   * Skips restarts, and revisions that were already rolled back. If a rollback failed, returns the
+   * revision that is still running. After an automatic rollback, returns the restored revision, so
+   * that a user who reacts to the same failure does not go back twice.
+   */
+  private Optional<StackRevision> rollbackTarget(StackRevisionRetention retention) {
+    Optional<StackRevision> current = retention.current();
+    boolean failed = hasDeployFailed(retention);
+    int end = current.filter(_ -> !failed).map(StackRevision::position).orElse(Integer.MAX_VALUE);
+    boolean isRestored =
+        retention.desiredRunning().flatMap(DesiredStack.Running::rollback).isPresent();
+    return stillRunning(retention)
+        .or(() -> current.filter(_ -> isRestored))
+        .or(() -> previous(current, end));
+  }
+
+  /** A restart takes the position of the revision that it restarted, which can be a rollback. */
+  private Optional<StackRevision> previous(Optional<StackRevision> current, int position) {
+    int end = position;
+    for (StackRevision revision : StackRepository.of(context).distinctRevisions(name)) {
+      if (revision.number() < end && revision.rollbackReason().isEmpty()) {
+        if (current.filter(revision::runsLike).isEmpty()
+            && current
+                .filter(RestoredRevision.of(context, name, revision).revision()::runsLike)
+                .isEmpty()) {
+          return Optional.of(revision);
+        }
+        end = Math.min(end, revision.position());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasDeployFailed(StackRevisionRetention retention) {
+    return retention.hasFailed() || context.cluster().deployError(name).isPresent();
+  }
+
+  /**
+   * Returns the revision that is still running after swarm rolled back, or Docker rejected, the
+   * last deployment.
+   */
+  Optional<StackRevision> stillRunning() {
+    return stillRunning(StackRevisionRetention.of(context, context.state(), name));
+  }
+
+  private Optional<StackRevision> stillRunning(StackRevisionRetention retention) {
+    return hasDeployFailed(retention) ? retention.stillRunning() : Optional.empty();
+  }
+
+  /** Returns the current revision, or the one that still runs if the current one failed. */
+  public Optional<StackRevision> effectiveRevision() {
+    return stillRunning().or(this::currentRevision);
+  }
+
+  ApiException notManaged() {
+    return lookup.observed().isEmpty() ? notFound() : deployedExternally();
+  }
+
+  private ApiException deployedExternally() {
+    return ApiException.conflict(
+        "stack \"" + name + "\" was not deployed with pcctl",
+        "to remove it, run on a swarm manager: docker stack rm " + name);
+  }
+
+  private ApiException notFound() {
+    return ApiException.notFound(
+        "stack \"" + name + "\" not found", "to list stacks, run: pcctl stack ls");
+  }
+
+  /**
+   * Every revision inherits the markers of the running one, because dropping a restart marker would
+   * restart the service again. It also undoes manual scaling, as docker stack deploy does.
+   */
+  DeployStackResult submit(StackRevision revision, List<String> warnings, RequestContext apiRequest)
+      throws InterruptedException {
+    Map<ServiceName, ServiceOverride> markers = new TreeMap<>();
+    effectiveRevision()
+        .ifPresent(
+            running ->
+                running
+                    .overrides()
+                    .forEach((service, change) -> markers.put(service, change.markers())));
+    List<String> allWarnings = new ArrayList<>(warnings);
+    for (ManualScale scale : manualScales()) {
+      markers.merge(
+          scale.service(), ServiceOverride.ofRestore(revision.number()), ServiceOverride::after);
+      allWarnings.add("service " + scale.describe() + "; this deployment replaces that change");
+    }
+    return commit(revision.withOverrides(markers), allWarnings, apiRequest);
+  }
+
+  private List<ManualScale> manualScales() {
+    Optional<DesiredStack.Running> desired = lookup.running();
+    Optional<StackStatus> observed = lookup.observed();
+    return desired.isEmpty() || observed.isEmpty()
+        ? List.of()
+        : currentRevision()
+            .flatMap(current -> RenderedServices.parse(current.stack().compose()))
+            .map(file -> ManualScale.find(desired.get(), file, observed.get()))
+            .orElseGet(List::of);
+  }
+
+  private DeployStackResult commit(
+      StackRevision revision, List<String> warnings, RequestContext apiRequest)
+      throws InterruptedException {
+    SecretReferences.Resolved resolved = validate(revision, apiRequest);
+    DesiredStack.Running desired =
+        lookup.desired(resolved).withSettings(revision.specSettings().content());
+    List<DeployStackResult.Service> services = withFields(lookup.changes(desired), revision);
+    boolean same =
+        lookup.running().filter(run -> isSame(run, desired)).isPresent()
+            && services.isEmpty()
+            && currentRevision()
+                .filter(
+                    current ->
+                        !current
+                            .specSettings()
+                            .variables()
+                            .equals(revision.specSettings().variables()))
+                .isEmpty();
+    if (same || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+      Outcome outcome = same ? Outcome.UNCHANGED : Outcome.DRY_RUN;
+      return new DeployStackResult(
+          name, outcome, desired.content(), services, warnings, diff(revision));
+    }
+    lookup.checkObserved();
+    context.changeReadingStore(state -> proposal(state, revision, desired, apiRequest));
+    return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, warnings);
+  }
+
+  /** Adds the settings that differ from the deployed revision, also if the stack is stopped. */
+  private List<DeployStackResult.Service> withFields(
+      List<DeployStackResult.Service> services, StackRevision revision) {
+    Optional<ServiceFieldDiff> diff =
+        effectiveRevision()
+            .flatMap(StackUpdater::version)
+            .flatMap(before -> version(revision).map(after -> new ServiceFieldDiff(before, after)));
+    return services.stream()
+        .map(
+            service ->
+                new DeployStackResult.Service(
+                    service.name(),
+                    service.kind(),
+                    diff.map(fields -> fields.of(service.name())).orElse(List.of())))
+        .toList();
+  }
+
+  private static Optional<ServiceFieldDiff.Version> version(StackRevision revision) {
+    return RenderedServices.parse(revision.stack().compose())
+        .map(
+            rendered -> new ServiceFieldDiff.Version(rendered, revision.text(), revision.values()));
+  }
+
+  private String diff(StackRevision revision) {
+    return currentRevision().map(before -> LineDiff.of(before.text(), revision.text())).orElse("");
+  }
+
+  Optional<StackRevision> currentRevision() {
+    return lookup
+        .currentContent()
+        .flatMap(content -> StackRepository.of(context).current(name, content));
+  }
+
+  /**
+   * Deploying a restored revision again is a change, because it clears the rollback. So is
+   * deploying a failed revision again, because its health check must start over.
+   */
+  private static boolean isSame(DesiredStack.Running current, DesiredStack.Running next) {
+    return current.content().equals(next.content())
+        && current.settings().equals(next.settings())
+        && current.rollback().isEmpty()
+        && current.gate().filter(gate -> gate.status() == HealthGate.Status.FAILED).isEmpty();
+  }
+
+  public SpecStackSettings specSettings() {
+    return SpecStackSettings.of(context.state().spec(), name);
+  }
+
+  /** Checks that the caller can run the revision, and resolves its secrets. */
+  SecretReferences.Resolved validate(StackRevision revision, RequestContext apiRequest) {
+    StackRepository repository = StackRepository.of(context);
+    if (!repository.missingSecrets(revision).isEmpty()) {
+      throw missingSecret(repository, revision);
+    }
+    StackAuthorizer.of(context, apiRequest).checkRevision(name, revision);
+    return resolveSecrets(repository, revision);
+  }
+
+  /** Renders the revision with the current values of its secrets. */
+  public SecretReferences.Resolved resolveSecrets(
+      StackRepository stackRepository, StackRevision revision) {
+    List<StackRevision> inUse = StackRevisionRetention.of(context, context.state(), name).inUse();
+    return stackRepository
+        .resolveSecrets(name, revision)
+        .map(StackStateLookup::checkSize)
+        .map(new TraefikNameCheck(context.state(), stackRepository, name, inUse)::validate)
+        .orElseThrow(() -> missingSecret(stackRepository, revision));
+  }
+
+  private ApiException missingSecret(StackRepository stackRepository, StackRevision revision) {
+    SecretName first = stackRepository.missingSecrets(revision).first();
+    return ApiException.conflict(
+        "the stack uses secret \"" + first + "\", which no longer exists or cannot be read",
+        "to set it again, run: pcctl secret set " + first);
+  }
+
+  /** Runs on the reconciler thread, so no other change can interleave. */
+  private Proposal proposal(
+      ClusterState state,
+      StackRevision revision,
+      DesiredStack.Running desired,
+      RequestContext apiRequest) {
+    StackRepository stackRepository = StackRepository.of(context);
+    boolean same = validate(revision, apiRequest).stack().content().equals(desired.content());
+    StackRevisionRetention retention = StackRevisionRetention.of(context, state, name);
+    return stackRepository.nextNumber(name) == revision.number() && same
+        ? new Proposal.Accepted(
+            state.withStacks(
+                lookup.with(state.stacks(), retention.withFallbacks(desired, revision))),
+            retention.writes(revision))
+        : new Proposal.Rejected(
+            "stack \"" + name + "\" or one of its secrets was changed concurrently");
+  }
+
+  /** Removes the stack. Stacks deployed outside of pcctl are rejected. */
+  public DeployStackResult remove(RequestContext apiRequest) throws InterruptedException {
+    context.lastPass();
+    if (lookup.currentContent().isEmpty()
+        && lookup.observed().filter(StackStatus::isManaged).isEmpty()) {
+      throw notManaged();
+    }
+    List<DeployStackResult.Service> services = removedServices();
+    ContentHash content = lookup.currentContent().orElse(ContentHash.of(new byte[0]));
+    List<String> warnings = new ArrayList<>(stillInSpecWarnings());
+    RetainedDataWarnings data = new RetainedDataWarnings(context.state().spec());
+    Optional<StackRevision> withData = currentRevision().filter(last -> !data.of(last).isEmpty());
+    withData.map(data::of).ifPresent(warnings::addAll);
+    List<DocumentWrite> passwords =
+        withData
+            .map(last -> new StackPasswords(StackRepository.of(context), name).retain(last))
+            .orElse(List.of());
+    if (!passwords.isEmpty()) {
+      warnings.add("the stack's passwords are kept too, so that a new deployment can use the data");
+    }
+    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+      return new DeployStackResult(name, Outcome.DRY_RUN, content, services, warnings);
+    }
+    context.changeReadingStore(
+        state ->
+            new Proposal.Accepted(
+                state.withStacks(lookup.with(state.stacks(), new DesiredStack.Removed())),
+                Stream.concat(
+                        StackRepository.of(context).deleteRevisions(name).stream(),
+                        passwords.stream())
+                    .toList()));
+    new StackFileWriter(context).cleanUp();
+    return new DeployStackResult(name, Outcome.CHANGED, content, services, warnings);
+  }
+
+  /**
+   * Lists the stored services if none is running, so that the user still has to confirm deleting
+   * the stored revisions.
+   */
+  private List<DeployStackResult.Service> removedServices() {
+    List<DeployStackResult.Service> observed = lookup.allServices(DeployStackResult.Kind.REMOVE);
+    return observed.isEmpty()
+        ? currentRevision().stream()
+            .flatMap(revision -> revision.services().keySet().stream())
+            .map(service -> new DeployStackResult.Service(service, DeployStackResult.Kind.REMOVE))
+            .toList()
+        : observed;
+  }
+
+  private List<String> stillInSpecWarnings() {
+    return context.state().spec().stacks().containsKey(name)
+        ? List.of(
+            "the stack is still listed in cluster.yml; to remove it there, run: pcctl cluster edit")
+        : List.of();
+  }
+}

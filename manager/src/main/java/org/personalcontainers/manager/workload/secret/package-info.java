@@ -1,0 +1,2 @@
+/** Sets and removes secrets, and updates the stacks that use them. */
+package org.personalcontainers.manager.workload.secret;

@@ -1,0 +1,402 @@
+package org.personalcontainers.manager.workload.stack;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.StackList.State;
+import org.personalcontainers.core.cert.StackUrls;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.HealthGate.Problem;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.TaskError;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.state.ClusterSnapshot;
+
+/**
+ * Builds the API representation of the stacks.
+ *
+ * @param deploying the stacks that a step may be deploying right now
+ * @param deployError returns the reason why a stack's last deploy step failed
+ */
+public record StackView(
+    PlanningInput input,
+    Set<StackName> deploying,
+    StackRepository repository,
+    Function<StackName, Optional<String>> deployError) {
+  private static final String SWARM_UNAVAILABLE = "no swarm manager is reachable";
+
+  /**
+   * Uses the current cluster state, so that stacks deployed since the last observation are
+   * included.
+   */
+  public static StackView of(ApiContext context, ClusterSnapshot snapshot) {
+    return new StackView(
+        context.state().planningInput(snapshot.input()),
+        DeployingStacks.of(snapshot.input(), snapshot.plan()),
+        StackRepository.of(context),
+        context.cluster()::deployError);
+  }
+
+  public static String describe(DeployStackResult.Kind kind) {
+    return switch (kind) {
+      case CREATE -> "created";
+      case UPDATE -> "updated";
+      case REMOVE -> "removed";
+      case STOP -> "stopped";
+    };
+  }
+
+  public List<StackList.Stack> all() {
+    TreeSet<StackName> names = new TreeSet<>(input.stacks().keySet());
+    observedStacks().ifKnown().ifPresent(stacks -> names.addAll(stacks.keySet()));
+    return names.stream().flatMap(name -> of(name).stream()).toList();
+  }
+
+  private Fact<SortedMap<StackName, StackStatus>> observedStacks() {
+    return input
+        .swarm()
+        .map(view -> view.cluster().stacks())
+        .orElseGet(() -> Fact.unknown(SWARM_UNAVAILABLE));
+  }
+
+  /** Returns empty for a stack whose removal is complete. */
+  public Optional<StackList.Stack> of(StackName name) {
+    Optional<DesiredStack> desired = Optional.ofNullable(input.stacks().get(name));
+    return switch (observedStacks()) {
+      case Fact.Known<SortedMap<StackName, StackStatus>>(var stacks) ->
+          of(name, desired, Optional.ofNullable(stacks.get(name)));
+      case Fact.Unknown<SortedMap<StackName, StackStatus>>(String reason) ->
+          Optional.of(
+              new StackList.Stack(name, State.UNKNOWN, reason, source(name, desired), List.of()));
+    };
+  }
+
+  private Optional<StackList.Stack> of(
+      StackName name, Optional<DesiredStack> desired, Optional<StackStatus> observed) {
+    if (desired.isEmpty()) {
+      return observed.map(stack -> fromObservation(name, State.UNMANAGED, stack));
+    }
+    return switch (desired.get()) {
+      case DesiredStack.Removed removed ->
+          observed
+              .map(
+                  stack ->
+                      fromObservation(
+                          name, stack.isManaged() ? State.REMOVING : State.UNMANAGED, stack))
+              .or(() -> removingWhileDeploying(name));
+      case DesiredStack.Stopped stopped -> Optional.of(stopped(name, stopped, observed));
+      case DesiredStack.Running run -> Optional.of(running(name, run, observed));
+    };
+  }
+
+  /** Handles a removed stack whose deployment is still in flight and has not been observed yet. */
+  private Optional<StackList.Stack> removingWhileDeploying(StackName name) {
+    return deploying.contains(name)
+        ? Optional.of(new StackList.Stack(name, State.REMOVING, "", Optional.empty(), List.of()))
+        : Optional.empty();
+  }
+
+  /** Describes a stack from its observed state only. */
+  private static StackList.Stack fromObservation(
+      StackName name, State state, StackStatus observed) {
+    List<StackList.Service> services = new ArrayList<>();
+    observed
+        .services()
+        .forEach((service, found) -> services.add(toService(service, found, upToDateState(found))));
+    return new StackList.Stack(name, state, "", Optional.empty(), services);
+  }
+
+  private StackList.Stack stopped(
+      StackName name, DesiredStack.Stopped desired, Optional<StackStatus> observed) {
+    if (observed.isPresent()) {
+      return fromObservation(
+          name, observed.get().isManaged() ? State.REMOVING : State.UNMANAGED, observed.get());
+    }
+    State state = deploying.contains(name) ? State.REMOVING : State.STOPPED;
+    Optional<StackRevision> revision = repository.find(name, desired.content());
+    Map<ServiceName, String> images =
+        revision
+            .filter(_ -> state == State.STOPPED)
+            .map(StackRevision::images)
+            .orElseGet(TreeMap::new);
+    List<StackList.Service> services =
+        revision
+            .map(StackRevision::services)
+            .orElseGet(Collections::emptySortedMap)
+            .keySet()
+            .stream()
+            .map(
+                service ->
+                    new StackList.Service(
+                        service, images.getOrDefault(service, ""), 0, 0, state, ""))
+            .toList();
+    return new StackList.Stack(
+        name, state, "", revision.map(stored -> source(stored, desired.content())), services);
+  }
+
+  private StackList.Stack running(
+      StackName name, DesiredStack.Running run, Optional<StackStatus> observed) {
+    StackList.Stack stack = fromServices(name, run, observed);
+    return run.gate().map(gate -> withGate(stack, gate)).orElse(stack);
+  }
+
+  private StackList.Stack fromServices(
+      StackName name, DesiredStack.Running run, Optional<StackStatus> observed) {
+    List<StackList.Service> services = services(run, observed);
+    State worst =
+        services.stream().map(StackList.Service::state).max(BY_SEVERITY).orElse(State.STARTING);
+    Optional<String> reason = worst == State.RUNNING ? Optional.empty() : deployError.apply(name);
+    State state = worst == State.STARTING && reason.isPresent() ? State.FAILED : worst;
+    Optional<StackRevision> revision = repository.find(name, run.content());
+    StackList.Stack stack =
+        new StackList.Stack(
+            name,
+            state,
+            reason.orElse(""),
+            revision.map(stored -> source(stored, run.content())),
+            services);
+    Optional<StackRevision> effective =
+        state == State.ROLLED_BACK
+            ? run.lastGoodRevision().flatMap(number -> repository.find(name, number))
+            : revision;
+    return effective
+        .flatMap(stored -> RenderedServices.parse(stored.stack().compose()))
+        .map(
+            file ->
+                withFile(
+                    stack,
+                    file,
+                    observed
+                        .filter(_ -> state != State.ROLLED_BACK)
+                        .map(found -> ManualScale.find(run, file, found))
+                        .orElseGet(List::of)))
+        .orElse(stack);
+  }
+
+  /**
+   * Adds the URLs, and reports services that have completed, are scaled to 0 or were scaled with
+   * Docker.
+   */
+  private StackList.Stack withFile(
+      StackList.Stack stack, RenderedServices file, List<ManualScale> scales) {
+    List<StackList.Service> services =
+        stack.services().stream()
+            .map(service -> withScale(withDigest(service, file), file, scales))
+            .toList();
+    boolean isModified = stack.state() == State.RUNNING && !scales.isEmpty();
+    return new StackList.Stack(
+        stack.name(),
+        isModified ? State.MODIFIED : stack.state(),
+        isModified
+            ? "%s; to undo this, deploy again or run: pcctl stack scale %s %s=%d"
+                .formatted(
+                    scales.getFirst().describe(),
+                    stack.name(),
+                    scales.getFirst().service(),
+                    scales.getFirst().deployed())
+            : stack.note(),
+        stack.source(),
+        services,
+        StackUrls.of(file.file(), input.spec().ingress().internalPort()),
+        stack.health(),
+        file.longestStartPeriod().map(Duration::toSeconds));
+  }
+
+  /**
+   * Observed images have no digest, but a digest that was deployed explicitly identifies the
+   * version.
+   */
+  private static StackList.Service withDigest(StackList.Service service, RenderedServices file) {
+    String image = file.images().getOrDefault(service.name(), "");
+    return service.state() == State.RUNNING && image.startsWith(service.image() + "@")
+        ? new StackList.Service(
+            service.name(),
+            image,
+            service.running(),
+            service.desired(),
+            service.state(),
+            service.note())
+        : service;
+  }
+
+  private static StackList.Service withScale(
+      StackList.Service service, RenderedServices file, List<ManualScale> scales) {
+    Optional<ManualScale> scale =
+        scales.stream().filter(found -> found.service().equals(service.name())).findFirst();
+    boolean isIdle = file.replicas(service.name()).equals(Optional.of(0));
+    boolean hasCompleted =
+        service.state() == State.RUNNING
+            && service.desired() == 0
+            && scale.isEmpty()
+            && !isIdle
+            && (file.runsOnce(service.name()) || file.replicas(service.name()).isPresent());
+    if (hasCompleted) {
+      return new StackList.Service(service.name(), service.image(), 0, 0, State.COMPLETED, "");
+    }
+    if (service.state() != State.RUNNING || (scale.isEmpty() && !isIdle)) {
+      return service;
+    }
+    return new StackList.Service(
+        service.name(),
+        service.image(),
+        service.running(),
+        scale.map(ManualScale::deployed).orElse(0),
+        scale.isPresent() ? State.MODIFIED : State.STOPPED,
+        scale.map(ManualScale::describe).orElse("scaled to 0"));
+  }
+
+  /** A stack whose services run counts as running only if it has passed its health check. */
+  private static StackList.Stack withGate(StackList.Stack stack, HealthGate gate) {
+    State afterCheck =
+        switch (gate.status()) {
+          case PENDING -> State.STARTING;
+          case FAILED -> State.FAILED;
+          case PASSED -> gate.rollback().isPresent() ? State.ROLLED_BACK : State.RUNNING;
+        };
+    return new StackList.Stack(
+        stack.name(),
+        stack.state() == State.RUNNING ? afterCheck : stack.state(),
+        stack.note().isEmpty() ? note(stack.state(), gate) : stack.note(),
+        stack.source(),
+        stack.services(),
+        stack.urls(),
+        Optional.of(gate),
+        stack.startPeriodSeconds());
+  }
+
+  private static String note(State state, HealthGate gate) {
+    if (gate.status() == HealthGate.Status.FAILED) {
+      return Problem.describe(gate.problems());
+    }
+    boolean isChecking = state == State.RUNNING && gate.status() == HealthGate.Status.PENDING;
+    return gate.rollback()
+        .map(
+            rollback ->
+                "revision " + rollback.from() + " failed: " + Problem.describe(rollback.problems()))
+        .orElse(isChecking ? "checking health" : "");
+  }
+
+  /** Compares the observed services with the desired ones. */
+  public static List<StackList.Service> services(
+      DesiredStack.Running run, Optional<StackStatus> observed) {
+    SortedMap<ServiceName, ServiceStatus> existing =
+        observed.map(StackStatus::services).orElseGet(Collections::emptySortedMap);
+    TreeSet<ServiceName> names = new TreeSet<>(run.services().keySet());
+    names.addAll(existing.keySet());
+    return names.stream()
+        .map(
+            service ->
+                of(
+                    service,
+                    Optional.ofNullable(run.services().get(service)),
+                    Optional.ofNullable(existing.get(service)),
+                    run))
+        .toList();
+  }
+
+  private static final Comparator<State> BY_SEVERITY =
+      Comparator.comparingInt(
+          state ->
+              switch (state) {
+                case RUNNING, COMPLETED, MODIFIED -> 0;
+                case STARTING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
+                case FAILED -> 2;
+                case ROLLED_BACK -> 3;
+              });
+
+  private static StackList.Service of(
+      ServiceName name,
+      Optional<ContentHash> desired,
+      Optional<ServiceStatus> observed,
+      DesiredStack.Running run) {
+    if (observed.isEmpty()) {
+      return new StackList.Service(name, "", 0, 0, State.STARTING, "");
+    }
+    if (desired.isEmpty()) {
+      return toService(name, observed.get(), State.REMOVING);
+    }
+    boolean upToDate = observed.get().content().equals(desired);
+    boolean hasFailedCheck =
+        run.gate().filter(gate -> gate.status() == HealthGate.Status.FAILED).isPresent();
+    if (upToDate && hasFailedCheck && observed.get().isCrashLooping()) {
+      // The moment in which a restarted container runs is not a recovery.
+      return toService(name, observed.get(), State.FAILED);
+    }
+    State state = upToDate ? upToDateState(observed.get()) : outdatedState(observed.get(), run);
+    // Until the update has been applied, an error belongs to the previous deployment.
+    boolean isEarlierError = !upToDate && state == State.STARTING;
+    return toService(
+        name,
+        isEarlierError
+            ? observed.get().toBuilder().error(Optional.empty()).build()
+            : observed.get(),
+        state);
+  }
+
+  private static StackList.Service toService(
+      ServiceName name, ServiceStatus observed, State state) {
+    String note = state == State.RUNNING ? "" : observed.error().map(TaskError::message).orElse("");
+    return new StackList.Service(
+        name, observed.image(), observed.running(), observed.desired(), state, note);
+  }
+
+  /** A service can also have the desired content because swarm rolled back to it. */
+  private static State upToDateState(ServiceStatus observed) {
+    return switch (observed.rollout()) {
+      case UPDATING, ROLLING_BACK -> State.STARTING;
+      case PAUSED -> State.FAILED;
+      case STEADY, ROLLED_BACK -> {
+        boolean runs = observed.running() >= observed.desired();
+        yield runs ? State.RUNNING : observed.error().isPresent() ? State.FAILED : State.STARTING;
+      }
+    };
+  }
+
+  /** A rollback that happened before this revision was deployed does not count against it. */
+  private static State outdatedState(ServiceStatus observed, DesiredStack.Running run) {
+    return switch (observed.rollout()) {
+      case STEADY, UPDATING -> State.STARTING;
+      case PAUSED, ROLLING_BACK, ROLLED_BACK -> {
+        boolean previousFailsToo =
+            observed.rollout() == ServiceStatus.Rollout.ROLLED_BACK
+                && observed.running() == 0
+                && observed.desired() > 0;
+        State failed = previousFailsToo ? State.FAILED : State.ROLLED_BACK;
+        yield observed.wasUpdatedBy(run) ? failed : State.STARTING;
+      }
+    };
+  }
+
+  private Optional<StackList.Source> source(StackName name, Optional<DesiredStack> desired) {
+    return desired.flatMap(
+        desiredStack ->
+            desiredStack instanceof DesiredStack.Running run
+                ? repository
+                    .find(name, run.content())
+                    .map(revision -> source(revision, run.content()))
+                : Optional.empty());
+  }
+
+  private static StackList.Source source(StackRevision revision, ContentHash content) {
+    return new StackList.Source(content, revision.file(), revision.at(), revision.by());
+  }
+}

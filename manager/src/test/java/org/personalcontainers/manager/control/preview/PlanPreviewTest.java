@@ -1,0 +1,55 @@
+package org.personalcontainers.manager.control.preview;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.plan.PlanFormatter;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.GlusterPool;
+import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.status.SwarmRole;
+
+class PlanPreviewTest {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 9})
+  void convergesFromFreshNodes(int nodes) {
+    PlanPreview preview = ValidatingPlanner.previewAndValidate(FreshNodes.input(nodes));
+    assertEquals(List.of(), preview.remaining().waiting());
+    assertEquals(nodes, members(preview.outcome()));
+    assertEquals(1, managers(preview.outcome()) % 2);
+  }
+
+  /** Two system disks were written from one image on which glusterd had already run. */
+  @Test
+  void reportsClonedPeerUuid() {
+    PlanningInput input = FreshNodes.input(3);
+    GlusterPool copied = new GlusterPool(new PeerId("peer-pi1"), new TreeMap<>());
+    NodeStatus clone = FreshNodes.status(new NodeName("pi3")).withPool(Fact.known(copied));
+    TreeMap<NodeName, Observation> observations = new TreeMap<>(input.observations());
+    observations.put(clone.node(), new Observation.Reachable(clone, List.of()));
+    PlanPreview preview =
+        ValidatingPlanner.previewAndValidate(
+            new PlanningInput(input.spec(), observations, input.ledger()));
+    String remaining = PlanFormatter.format(preview.remaining());
+    assertTrue(remaining.contains("/var/lib/glusterd/glusterd.info"), remaining);
+  }
+
+  private static int members(PlanningInput input) {
+    return input.swarm().orElseThrow().cluster().nodes().size();
+  }
+
+  private static long managers(PlanningInput input) {
+    return input.swarm().orElseThrow().cluster().nodes().values().stream()
+        .filter(node -> node.role() == SwarmRole.MANAGER)
+        .count();
+  }
+}
