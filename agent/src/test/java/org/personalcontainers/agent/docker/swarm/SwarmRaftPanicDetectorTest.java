@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmMembership;
@@ -42,7 +43,7 @@ class SwarmRaftPanicDetectorTest {
     Path file = root.resolve("var/lib/docker/swarm/certificates/swarm-node.crt");
     Files.createDirectories(file.getParent());
     try (InputStream resource =
-        Objects.requireNonNull(SwarmRaftPanicDetectorTest.class.getResourceAsStream(certificate))) {
+        Objects.requireNonNull(DockerEngine.class.getResourceAsStream(certificate))) {
       Files.copy(resource, file);
     }
   }

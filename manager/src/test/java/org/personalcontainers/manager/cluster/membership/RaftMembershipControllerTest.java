@@ -36,6 +36,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.InMemoryRaftGroup;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.encryption.EncryptionKeyring;
 import org.personalcontainers.manager.store.encryption.StoreEncryption;
 import org.personalcontainers.transport.identity.ClusterCa;
@@ -205,6 +206,8 @@ final class RaftMembershipControllerTest {
     runPasses(3);
     input = without("pi1", 3, EMPTY_LEDGER.withNodeRemoved(new NodeName("pi1")));
     runPasses(3);
+    assertFalse(store.role() instanceof RaftRole.Leader, "a removed leader steps down");
+    group.elect(FIRST);
     input = without("pi3", 4, EMPTY_LEDGER);
     runPasses(1);
     assertEquals(Set.of("pi1", "pi2", "pi3"), nodes());
