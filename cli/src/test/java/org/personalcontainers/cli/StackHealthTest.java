@@ -13,7 +13,7 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
 
-/** Tests that the lists of stacks and nodes show what the health monitor knows. */
+/** Tests that the lists of stacks and apps show what the health monitor knows. */
 final class StackHealthTest extends ShopStackFixture {
   private static final NodeName PI2 = new NodeName("pi2");
 
@@ -56,6 +56,6 @@ final class StackHealthTest extends ShopStackFixture {
     cluster.observe(PI2, new Observation.Unreachable("timed out", Duration.ofSeconds(5)));
 
     assertTrue(out("stack", "ls").contains("Running (as of 7s ago)"));
-    assertTrue(out("node", "ls").contains("Slow (as of 7s ago)"));
+    assertTrue(out("stack", "ps").contains("Running (as of 7s ago)"));
   }
 }

@@ -67,13 +67,13 @@ record NodeEndpoints(
         ApiRoute.of(ApiEndpoints.REMOVE_NODE, this::remove));
   }
 
-  private NodeList nodes(ApiRequest apiRequest) {
-    return new NodeList(NodeView.all(health.get().snapshot()), admissions.pending());
+  private NodeList nodes(ApiRequest apiRequest) throws InterruptedException {
+    return new NodeList(NodeView.all(health.get().verifiedSnapshot()), admissions.pending());
   }
 
-  private NodeDetails node(ApiRequest apiRequest) {
+  private NodeDetails node(ApiRequest apiRequest) throws InterruptedException {
     NodeName name = apiRequest.path(ApiParameters.NODE);
-    ClusterSnapshot snapshot = health.get().snapshot();
+    ClusterSnapshot snapshot = health.get().verifiedSnapshot();
     NodeView view = new NodeView(snapshot.input());
     ClusterStatus.Node found =
         NodeView.all(snapshot).stream()

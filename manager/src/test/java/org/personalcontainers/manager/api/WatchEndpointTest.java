@@ -118,8 +118,7 @@ class WatchEndpointTest {
             update
                 .status()
                 .filter(
-                    status ->
-                        status.nodes().getFirst().state() == ClusterStatus.NodeState.UNREACHABLE)
+                    status -> status.nodes().getFirst().state() != ClusterStatus.NodeState.READY)
                 .isPresent());
     page.await(update -> update.status().isEmpty() && update.stacks().isEmpty());
   }

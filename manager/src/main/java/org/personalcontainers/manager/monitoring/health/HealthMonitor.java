@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -323,8 +324,9 @@ public final class HealthMonitor implements AutoCloseable {
   }
 
   private void poll(ClusterSnapshot snapshot) throws InterruptedException {
-    poller.poll(
-        snapshot.input().spec().nodes(), snapshot.input().statuses().keySet(), REFRESH_TIME);
+    Set<NodeName> awaited = new TreeSet<>(snapshot.input().statuses().keySet());
+    awaited.addAll(snapshot.slow().keySet());
+    poller.poll(snapshot.input().spec().nodes(), awaited, REFRESH_TIME);
     refreshed = now();
   }
 
