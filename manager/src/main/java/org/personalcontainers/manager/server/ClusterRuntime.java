@@ -127,16 +127,12 @@ final class ClusterRuntime implements AutoCloseable {
     this.cluster = new RaftClusterAccess(store, reconciler::request, observers.recorder(), peers);
     ApiContext context =
         new ApiContext(cluster, InstantSource.system(), observers.eventLog(), connector);
-    // Each has its own thread, because a registry can respond slowly.
     this.registryLogins =
-        new PeriodicTask("apply the registry logins", REGISTRY_RETRY_DELAY, observers.log())
-            .repeat(REGISTRY_INTERVAL, REGISTRY_INTERVAL, new RegistryController(context)::runPass);
+        startRegistryTask(
+            "apply the registry logins", observers, new RegistryController(context)::runPass);
     this.imageUpdates =
-        new PeriodicTask("update images", REGISTRY_RETRY_DELAY, observers.log())
-            .repeat(
-                REGISTRY_INTERVAL,
-                REGISTRY_INTERVAL,
-                new ImageUpdateController(context, new Random())::runPass);
+        startRegistryTask(
+            "update images", observers, new ImageUpdateController(context, new Random())::runPass);
     this.membership =
         RaftMembershipController.start(
             store,
@@ -160,6 +156,13 @@ final class ClusterRuntime implements AutoCloseable {
     this.healthGate = HealthGateController.start(context, observers.log());
     this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());
     this.health = startHealthMonitor(context, identity, connector, observers);
+  }
+
+  /** Each task has its own thread, because a registry can respond slowly. */
+  private static PeriodicTask startRegistryTask(
+      String action, Observers observers, PeriodicTask.FixedPass pass) {
+    return new PeriodicTask(action, REGISTRY_RETRY_DELAY, observers.log())
+        .repeat(REGISTRY_INTERVAL, REGISTRY_INTERVAL, pass);
   }
 
   private HealthMonitor startHealthMonitor(
