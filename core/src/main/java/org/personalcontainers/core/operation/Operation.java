@@ -3,7 +3,6 @@ package org.personalcontainers.core.operation;
 import java.time.Instant;
 import java.util.Optional;
 
-
 /**
  * Long-running work that the planner carries out over many passes.
  *

@@ -95,20 +95,18 @@ final class ClusterRuntime implements AutoCloseable {
       Path quorumAlertsFile) {
     this.opened = opened;
     this.observer = new ReadOnlyObserver(connector, System::nanoTime);
+    EventLog eventLog = observers.eventLog();
     DocumentStore store =
         new VersionedStore(
             opened.store(),
             StateSchema.CURRENT,
-            message ->
-                observers
-                    .eventLog()
-                    .record(EventType.STATE_MIGRATED, EventSubject.CLUSTER, message));
+            message -> eventLog.record(EventType.STATE_MIGRATED, EventSubject.CLUSTER, message));
     ReconcileCounters metrics = observers.metrics();
     this.peers =
         PeerService.start(
             identity.node(),
             new PeerService.Dependencies(
-                observers.eventLog(),
+                eventLog,
                 opened.encryption(),
                 observers.recorder()::lastPass,
                 remotes.forwardedHandler(),
@@ -116,17 +114,15 @@ final class ClusterRuntime implements AutoCloseable {
                 observers.log()),
             () -> remotes.peerDiscovery().config(identity, store.members()));
     store.onChange(peers::wake);
-    this.eventWriter =
-        EventWriter.start(observers.eventLog(), store, peers::sendEvents, observers.log());
+    this.eventWriter = EventWriter.start(eventLog, store, peers::sendEvents, observers.log());
     this.reconciler =
         new ReconcilerRuntime(
             store, connector, metrics.timed(new Planner()::plan), metrics, observers.log());
     reconciler.onDiskRollback(
         (node, message) ->
-            observers.eventLog().record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
+            eventLog.record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
     this.cluster = new RaftClusterAccess(store, reconciler::request, observers.recorder(), peers);
-    ApiContext context =
-        new ApiContext(cluster, InstantSource.system(), observers.eventLog(), connector);
+    ApiContext context = new ApiContext(cluster, InstantSource.system(), eventLog, connector);
     this.registryLogins =
         startRegistryTask(
             "apply the registry logins", observers, new RegistryController(context)::runPass);
@@ -142,7 +138,7 @@ final class ClusterRuntime implements AutoCloseable {
             new HttpManagerClient(connector),
             cluster::lastPass,
             observers.stopwatch(),
-            observers.eventLog(),
+            eventLog,
             observers.log());
     this.certificates =
         CertificateController.start(
@@ -151,7 +147,7 @@ final class ClusterRuntime implements AutoCloseable {
             cluster::change,
             InstantSource.system(),
             cluster::lastPass,
-            observers.eventLog(),
+            eventLog,
             observers.log());
     this.healthGate = HealthGateController.start(context, observers.log());
     this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());

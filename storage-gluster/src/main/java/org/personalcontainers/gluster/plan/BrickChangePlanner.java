@@ -166,7 +166,8 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
                         .unfinished(node)
                         .map(Reason.Prerequisite::new));
     blocker.ifPresent(
-        reason -> steps.builder().addWaiting(OperationSteps.subject(steps.operation()), node, reason));
+        reason ->
+            steps.builder().addWaiting(OperationSteps.subject(steps.operation()), node, reason));
     return blocker.isEmpty();
   }
 
