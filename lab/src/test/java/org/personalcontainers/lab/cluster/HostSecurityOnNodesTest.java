@@ -31,6 +31,7 @@ class HostSecurityOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String AGENT = "personal-containers-agent";
   private static final String ATTACK = "python3 /usr/local/attacks.py ";
+  private static final String STORAGE_KEY = "/etc/ssl/glusterfs.key";
 
   /** Ends with env, because setpriv still has root's capabilities when it opens the program. */
   private static final String AS_USER = "setpriv --reuid=65534 --regid=nogroup --clear-groups env ";
@@ -113,8 +114,15 @@ class HostSecurityOnNodesTest {
   @Test
   void localUserCannotWriteToVolumeAsRoot() {
     String attack = "timeout 20 " + ATTACK + "gfapi ";
-    assertBlockedByFirewall(
-        "libgfapi with uid 0", () -> succeeds(pi1, AS_USER + attack + "file" + ++messages));
+    assertFalse(succeeds(pi1, AS_USER + "cat " + STORAGE_KEY));
+    // With the key, the user is in the same position as in a cluster without storage TLS.
+    pi1.shell("chmod o+r " + STORAGE_KEY);
+    try {
+      assertBlockedByFirewall(
+          "libgfapi with uid 0", () -> succeeds(pi1, AS_USER + attack + "file" + ++messages));
+    } finally {
+      pi1.shell("chmod o-r " + STORAGE_KEY);
+    }
     pi1.shell(attack + "by-root && echo text > /opt/docker/private/by-mount");
   }
 
