@@ -28,13 +28,7 @@ import org.personalcontainers.cli.user.UserCommands;
 import org.personalcontainers.cli.volume.VolumeCommands;
 
 /** Finds and runs the command named by the command-line arguments. */
-final class CommandDispatcher {
-  private final CliConsole console;
-
-  CommandDispatcher(CliConsole console) {
-    this.console = console;
-  }
-
+record CommandDispatcher(CliConsole console) {
   static List<Subcommand<CommandTreeEntry>> subcommands() {
     return List.of(
         new Subcommand<>("cluster", "Manage the cluster", new ClusterCommands()),

@@ -30,17 +30,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
 
 /** Executes steps that are a transaction across the whole Gluster pool. */
-final class GlusterPoolStepExecutor {
-  private final NodeName node;
-  private final GlusterDaemon gluster;
-  private final HostSystem host;
-
-  GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem host) {
-    this.node = node;
-    this.gluster = gluster;
-    this.host = host;
-  }
-
+record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem host) {
   /**
    * Requires quorum. Gluster also accepts changes in a minority partition, and that version may win
    * when the other peers return.

@@ -10,15 +10,7 @@ import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.StepResult;
 
 /** Executes steps that configure the operating system. */
-final class HostStepExecutor {
-  private final HostSystem host;
-  private final StepPayload payload;
-
-  HostStepExecutor(HostSystem host, StepPayload payload) {
-    this.host = host;
-    this.payload = payload;
-  }
-
+record HostStepExecutor(HostSystem host, StepPayload payload) {
   StepResult execute(HostStep step) {
     return StepResults.ifKnown(host.status(), status -> execute(step, status));
   }

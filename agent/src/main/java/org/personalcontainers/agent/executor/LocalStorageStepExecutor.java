@@ -26,15 +26,7 @@ import org.personalcontainers.core.step.StorageStep;
  * Executes storage steps that affect only this node: its Gluster peer ID, brick directories and
  * mounts.
  */
-final class LocalStorageStepExecutor {
-  private final GlusterDaemon gluster;
-  private final HostSystem host;
-
-  LocalStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
-    this.gluster = gluster;
-    this.host = host;
-  }
-
+record LocalStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
   StepResult restorePeer(StorageStep.RestorePeer step) {
     return StepResults.ifKnown(gluster.pool(), pool -> restorePeer(step, pool));
   }

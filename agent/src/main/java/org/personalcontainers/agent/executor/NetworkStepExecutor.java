@@ -13,16 +13,10 @@ import org.personalcontainers.core.step.SwarmStep;
  * Executes network steps. An existing network is never modified, because running containers are
  * attached to it.
  */
-final class NetworkStepExecutor {
+record NetworkStepExecutor(DockerDaemon docker) {
   private static final String CONFLICT_REMEDY =
       "check whether the network's subnet, IP range or parent interface conflicts with another"
           + " network (docker network ls, ip address)";
-
-  private final DockerDaemon docker;
-
-  NetworkStepExecutor(DockerDaemon docker) {
-    this.docker = docker;
-  }
 
   StepResult createOverlay(SwarmStep.CreateOverlay step) {
     return SwarmStepExecutor.withSwarm(

@@ -21,17 +21,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Executes stack steps. A step identifies the compose file in its payload by content hash. */
-final class StackStepExecutor {
-  private final DockerDaemon docker;
-  private final HostSystem host;
-  private final StepPayload payload;
-
-  StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload payload) {
-    this.docker = docker;
-    this.host = host;
-    this.payload = payload;
-  }
-
+record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload payload) {
   StepResult deploy(SwarmStep.DeployStack step) {
     return SwarmStepExecutor.withSwarm(
         docker,

@@ -12,15 +12,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Executes steps that change this node's own swarm membership. */
-final class SwarmMembershipStepExecutor {
-  private final DockerDaemon docker;
-  private final JoinTokenSource tokens;
-
-  SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) {
-    this.docker = docker;
-    this.tokens = tokens;
-  }
-
+record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) {
   StepResult init(SwarmStep.InitSwarm step) {
     return StepResults.ifKnown(docker.membership(), membership -> init(step, membership));
   }

@@ -13,13 +13,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Executes steps that change the swarm's settings and nodes. */
-final class SwarmStepExecutor {
-  private final DockerDaemon docker;
-
-  SwarmStepExecutor(DockerDaemon docker) {
-    this.docker = docker;
-  }
-
+record SwarmStepExecutor(DockerDaemon docker) {
   /** Runs the action if this node is a swarm manager of the swarm with the given ID. */
   static StepResult withSwarm(
       DockerDaemon docker, SwarmId swarmId, Function<SwarmStatus, StepResult> action) {

@@ -16,7 +16,7 @@ import org.personalcontainers.agent.system.SystemdClient;
  *   <li>Without the client volfiles, no client can mount a volume from this node.
  * </ul>
  */
-final class GlusterdPreStartScript {
+record GlusterdPreStartScript(NodeFileSystem files) {
   /** Next to the drop-in that references it. */
   private static final String PATH =
       SystemdClient.UNIT_DIRECTORY + "glusterd.service.d/personal-containers-before.sh";
@@ -59,12 +59,6 @@ final class GlusterdPreStartScript {
       # shellcheck disable=SC2086 # word splitting is intended
       glusterd $GLUSTERD_OPTIONS --xlator-option '*.upgrade=on' -N
       """;
-
-  private final NodeFileSystem files;
-
-  GlusterdPreStartScript(NodeFileSystem files) {
-    this.files = files;
-  }
 
   boolean isInstalled() throws IOException {
     return files.read(PATH).equals(Optional.of(SCRIPT));

@@ -11,18 +11,12 @@ import org.personalcontainers.agent.system.NodeFileSystem;
  * handshake. If the other node loses power at that moment, the entry remains. glusterd then cannot
  * list its pool and rejects further handshakes until it is restarted.
  */
-final class InterruptedPeerHandshakes {
+record InterruptedPeerHandshakes(NodeFileSystem files) {
   private static final String PEERS = "/var/lib/glusterd/peers";
   private static final String NULL_UUID = "uuid=00000000-0000-0000-0000-000000000000";
 
   /** A handshake normally takes one or two seconds. */
   private static final Duration MAX_HANDSHAKE_DURATION = Duration.ofSeconds(20);
-
-  private final NodeFileSystem files;
-
-  InterruptedPeerHandshakes(NodeFileSystem files) {
-    this.files = files;
-  }
 
   boolean exists() throws IOException {
     for (String peer : nullUuidPeerFiles()) {

@@ -14,17 +14,11 @@ import org.personalcontainers.core.spec.HostPath;
  * Finds the mount points that the system mounts at boot: entries in {@code /etc/fstab}, and enabled
  * mount units that the agent did not write.
  */
-final class BootMounts {
+record BootMounts(NodeFileSystem files) {
   private static final String FSTAB = "/etc/fstab";
   private static final Pattern WHITESPACE = Pattern.compile("[ \\t]+");
   private static final Pattern TRAILING_SLASHES = Pattern.compile("/+$");
   private static final Pattern DEPENDENCY_DIRECTORY = Pattern.compile(".+\\.(wants|requires)");
-
-  private final NodeFileSystem files;
-
-  BootMounts(NodeFileSystem files) {
-    this.files = files;
-  }
 
   /** Returns the boot mount points that are not currently mounted. */
   SortedSet<HostPath> missingFrom(MountTable table) throws IOException {

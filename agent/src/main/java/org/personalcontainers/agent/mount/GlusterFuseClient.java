@@ -8,13 +8,7 @@ import org.personalcontainers.core.spec.HostPath;
  * The FUSE client process of a mounted volume. Without a quorum of bricks it returns the same error
  * as a dead mount, but it recovers a few seconds after the bricks are back.
  */
-final class GlusterFuseClient {
-  private final NodeFileSystem files;
-
-  GlusterFuseClient(NodeFileSystem files) {
-    this.files = files;
-  }
-
+record GlusterFuseClient(NodeFileSystem files) {
   boolean isRunning(HostPath mountPoint) throws IOException {
     return files.list("/proc").stream().anyMatch(pid -> serves(pid, mountPoint));
   }

@@ -18,16 +18,8 @@ import picocli.CommandLine.ParseResult;
  * Resolves the {@code --auth} options of an app into logins. Passwords come from a prompt, a file
  * or standard input. They never come from an argument, which all users of the machine can see.
  */
-final class BasicAuthResolver {
+record BasicAuthResolver(ParseResult args, CliConsole console) {
   private static final String[] NONE = {};
-
-  private final ParseResult args;
-  private final CliConsole console;
-
-  BasicAuthResolver(ParseResult args, CliConsole console) {
-    this.args = args;
-    this.console = console;
-  }
 
   /**
    * Returns the logins that the options specify. An unchanged password keeps its existing hash,

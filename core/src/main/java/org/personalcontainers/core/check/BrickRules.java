@@ -15,15 +15,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.Step;
 
 /** Checks that a brick that might contain data is neither recreated nor reused. */
-final class BrickRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  BrickRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record BrickRules(ValidationContext context, ViolationCollector violations) {
   /**
    * Checks a brick that will be created. Its number must be unused, except by an empty directory
    * from an earlier attempt of the same step.

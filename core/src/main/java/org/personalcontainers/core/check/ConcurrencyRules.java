@@ -16,15 +16,7 @@ import org.personalcontainers.core.step.WriteLedger;
 /**
  * Checks that the steps of a plan can run concurrently with each other and with the running jobs.
  */
-final class ConcurrencyRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  ConcurrencyRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record ConcurrencyRules(ValidationContext context, ViolationCollector violations) {
   void check(List<Step> steps) {
     List<AgentJob> jobs = context.jobs();
     checkLocks(steps, jobs);

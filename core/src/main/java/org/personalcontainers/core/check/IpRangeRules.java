@@ -18,15 +18,7 @@ import org.personalcontainers.core.step.WriteLedger;
  * Checks that macvlan ranges are inside their pool and do not overlap, and that the swarm's address
  * pool overlaps no address in the spec.
  */
-final class IpRangeRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  IpRangeRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record IpRangeRules(ValidationContext context, ViolationCollector violations) {
   private record Allocation(Step step, NetworkName network, NodeName node, Subnet range) {}
 
   void check(List<Step> steps) {

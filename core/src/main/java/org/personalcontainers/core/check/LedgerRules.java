@@ -24,15 +24,7 @@ import org.personalcontainers.core.step.WriteLedger;
  * Checks that the ledger lists a resource as pending before a step creates it, and that steps use
  * the recorded IDs.
  */
-final class LedgerRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  LedgerRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record LedgerRules(ValidationContext context, ViolationCollector violations) {
   void check(Step step) {
     switch (step) {
       case WriteLedger write -> {}

@@ -15,15 +15,7 @@ import org.personalcontainers.core.step.StorageStep;
  * Checks that a pool member probes a standalone daemon, and that both have hosts entries and a
  * firewall.
  */
-final class PeerProbeRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  PeerProbeRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record PeerProbeRules(ValidationContext context, ViolationCollector violations) {
   /**
    * Returns whether the prober has no peers but is listed in the target's pool. This happens after
    * its UUID was restored or a probe was interrupted. Only a probe from that node reconnects the

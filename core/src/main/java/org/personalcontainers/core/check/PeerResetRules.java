@@ -15,15 +15,7 @@ import org.personalcontainers.core.step.StorageStep;
  * Checks that a peer is only reset if it belongs to the cluster's pool and another peer has the
  * same volumes.
  */
-final class PeerResetRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  PeerResetRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record PeerResetRules(ValidationContext context, ViolationCollector violations) {
   void check(StorageStep.ResetPeer reset, NodeStatus status) {
     Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", reset);
     if (pool.isPresent()) {

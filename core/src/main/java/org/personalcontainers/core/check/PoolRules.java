@@ -20,17 +20,9 @@ import org.personalcontainers.core.step.StorageStep;
  * later loses one side's volumes. A command therefore requires quorum, and must not run while a
  * daemon might still list an unreachable peer as connected.
  */
-final class PoolRules {
+record PoolRules(ValidationContext context, ViolationCollector violations) {
   /** In measurements, glusterd took 20 to 25 s to detect that a peer was cut off. */
   private static final Duration DISCONNECT_DETECTION_TIME = Duration.ofSeconds(25);
-
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  PoolRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
 
   void check(StorageStep.PoolStep step, NodeStatus status) {
     Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", step);

@@ -17,15 +17,7 @@ import org.personalcontainers.core.step.SwarmStep;
  * replacement. A drain is not checked, because a drained node still votes and keeps its bricks.
  * Unknown facts count as unsafe.
  */
-final class QuorumPreservationRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  QuorumPreservationRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record QuorumPreservationRules(ValidationContext context, ViolationCollector violations) {
   void check(Step step) {
     if (step instanceof SwarmStep.DemoteNode demote) {
       context.swarm().ifPresent(view -> checkDemotion(demote, view));

@@ -16,15 +16,7 @@ import org.personalcontainers.core.step.StorageStep;
  * Checks that a volume keeps quorum and loses no pending heal when a brick is replaced. At least
  * one peer with quorum must confirm this, and no such peer may contradict it.
  */
-final class ReplicaRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  ReplicaRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record ReplicaRules(ValidationContext context, ViolationCollector violations) {
   void check(StorageStep.ReplaceBrick replace) {
     Optional<PeerId> peer =
         Optional.ofNullable(context.ledger().peers().get(replace.oldBrick().node()));

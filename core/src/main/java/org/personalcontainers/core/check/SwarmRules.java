@@ -14,15 +14,7 @@ import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Checks that swarm steps match the observed state and IDs. */
-final class SwarmRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  SwarmRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record SwarmRules(ValidationContext context, ViolationCollector violations) {
   void check(SwarmStep step, NodeStatus status) {
     switch (step) {
       case SwarmStep.InitSwarm init -> checkEnter(init, status);

@@ -17,15 +17,7 @@ import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
 
 /** Checks that steps only touch resources that are in the spec. */
-final class UnmanagedResourceRules {
-  private final ValidationContext context;
-  private final ViolationCollector violations;
-
-  UnmanagedResourceRules(ValidationContext context, ViolationCollector violations) {
-    this.context = context;
-    this.violations = violations;
-  }
-
+record UnmanagedResourceRules(ValidationContext context, ViolationCollector violations) {
   void check(Step step) {
     switch (step) {
       case WriteLedger(LedgerEntry entry) -> checkEntry(step, entry);

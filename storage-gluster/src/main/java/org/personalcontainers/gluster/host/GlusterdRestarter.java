@@ -8,7 +8,7 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 
 /** Restarts the local glusterd, which then reloads its state from disk. */
-final class GlusterdRestarter {
+record GlusterdRestarter(VolumeInspector inspector, CommandRunner runner) {
   static final String STATE_DIRECTORY = "/var/lib/glusterd";
 
   private static final List<String> KILL_BRICKS =
@@ -16,14 +16,6 @@ final class GlusterdRestarter {
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(60);
-
-  private final VolumeInspector inspector;
-  private final CommandRunner runner;
-
-  GlusterdRestarter(VolumeInspector inspector, CommandRunner runner) {
-    this.inspector = inspector;
-    this.runner = runner;
-  }
 
   /** Runs the commands that change glusterd's files, restarts glusterd and verifies the result. */
   DaemonResult restartAfter(List<List<String>> changes, Supplier<DaemonResult> verify) {

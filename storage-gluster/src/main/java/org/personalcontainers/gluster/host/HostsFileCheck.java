@@ -13,14 +13,8 @@ import org.personalcontainers.core.spec.NodeName;
  * Checks that node names are in the hosts file. Any other name blocks glusterd for 10 to 40 seconds
  * while it waits for DNS.
  */
-final class HostsFileCheck {
+record HostsFileCheck(CommandRunner runner) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-  private final CommandRunner runner;
-
-  HostsFileCheck(CommandRunner runner) {
-    this.runner = runner;
-  }
 
   /** Returns the failure for a command that names these nodes, or empty if all names resolve. */
   Optional<DaemonResult> findBlocker(Collection<NodeName> names) {

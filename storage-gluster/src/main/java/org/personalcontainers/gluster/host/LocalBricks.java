@@ -12,18 +12,10 @@ import org.personalcontainers.core.spec.NodeName;
  * Checks and syncs this node's brick directories. A forced Gluster command silently reuses a
  * directory on another node that already has a volume-id xattr, so each node checks its own.
  */
-final class LocalBricks {
+record LocalBricks(NodeName node, CommandRunner runner) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
-
-  private final NodeName node;
-  private final CommandRunner runner;
-
-  LocalBricks(NodeName node, CommandRunner runner) {
-    this.node = node;
-    this.runner = runner;
-  }
 
   /** Returns a failure if one of the local directories cannot be used as a new brick. */
   Optional<DaemonResult> findBlocker(List<BrickLocation> locations) {

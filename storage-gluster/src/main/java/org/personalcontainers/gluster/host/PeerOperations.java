@@ -12,7 +12,11 @@ import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.PeerId;
 
 /** Operations that make the local glusterd join or rejoin a pool. */
-final class PeerOperations {
+record PeerOperations(
+    GlusterCli gluster,
+    VolumeInspector inspector,
+    HostsFileCheck hostsFile,
+    GlusterdRestarter restarter) {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(60);
   private static final Pattern UUID_PATTERN =
       Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
@@ -20,22 +24,6 @@ final class PeerOperations {
 
   /** The state "Peer in Cluster" in glusterd's peer files. */
   private static final int PEER_IN_CLUSTER = 3;
-
-  private final GlusterCli gluster;
-  private final VolumeInspector inspector;
-  private final HostsFileCheck hostsFile;
-  private final GlusterdRestarter restarter;
-
-  PeerOperations(
-      GlusterCli gluster,
-      VolumeInspector inspector,
-      HostsFileCheck hostsFile,
-      GlusterdRestarter restarter) {
-    this.gluster = gluster;
-    this.inspector = inspector;
-    this.hostsFile = hostsFile;
-    this.restarter = restarter;
-  }
 
   /** Gluster also reports success for a probe of the local node or of an existing peer. */
   DaemonResult probe(NodeName peer) {

@@ -15,7 +15,7 @@ import org.personalcontainers.core.status.GlusterPool;
  * notice. Until then it lists them as connected, and a pool-wide command waits for them and can be
  * left half applied.
  */
-final class PeerReachabilityCheck {
+record PeerReachabilityCheck(VolumeInspector inspector, CommandRunner runner) {
   /** Much longer than a connection to a busy peer takes. */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -31,14 +31,6 @@ final class PeerReachabilityCheck {
 
   /** The hosts file address of a node that was removed from the cluster. */
   private static final String UNROUTABLE_PREFIX = "255.255.255.255 ";
-
-  private final VolumeInspector inspector;
-  private final CommandRunner runner;
-
-  PeerReachabilityCheck(VolumeInspector inspector, CommandRunner runner) {
-    this.inspector = inspector;
-    this.runner = runner;
-  }
 
   /** Returns a failure if a pool-wide command should not run now. */
   Optional<DaemonResult> findBlocker() {

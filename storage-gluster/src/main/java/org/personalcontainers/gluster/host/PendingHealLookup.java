@@ -16,7 +16,7 @@ import org.personalcontainers.core.spec.VolumeName;
  * directory is not marked for healing. Gluster then tries forever to heal the file by its GFID, and
  * recreates it only when a client looks it up by name.
  */
-final class PendingHealLookup {
+record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -26,14 +26,6 @@ final class PendingHealLookup {
   static final String MOUNT_ROOT = "/run/personal-containers-heal/";
   private static final Pattern GFID =
       Pattern.compile("<gfid:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})>");
-
-  private final GlusterCli gluster;
-  private final CommandRunner runner;
-
-  PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
-    this.gluster = gluster;
-    this.runner = runner;
-  }
 
   /** Looks up each file by name, in a temporary mount that can resolve GFIDs to paths. */
   void lookUp(VolumeName volume) {

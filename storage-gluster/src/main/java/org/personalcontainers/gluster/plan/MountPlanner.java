@@ -29,15 +29,7 @@ import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 /**
  * Mounts a volume on every node and creates its directory tree. An instance is used for one pass.
  */
-final class MountPlanner {
-  private final PlanningInput input;
-  private final PlanBuilder builder;
-
-  MountPlanner(PlanningInput input, PlanBuilder builder) {
-    this.input = input;
-    this.builder = builder;
-  }
-
+record MountPlanner(PlanningInput input, PlanBuilder builder) {
   /**
    * Mounts a replicated volume on every node once it is running. One node creates the directory
    * tree.

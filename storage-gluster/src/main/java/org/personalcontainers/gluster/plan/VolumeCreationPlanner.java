@@ -21,15 +21,7 @@ import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
  * bricks with markers, and creates the volume from exactly these bricks. A failed attempt leaves
  * volume-id xattrs on its bricks, so the next attempt uses new brick numbers.
  */
-final class VolumeCreationPlanner {
-  private final VolumeContext context;
-  private final PlanBuilder builder;
-
-  VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
-    this.context = context;
-    this.builder = builder;
-  }
-
+record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
   void chooseLocations() {
     recordPending(BrickNodeSelector.of(context.input(), context.spec()), 0);
   }

@@ -22,17 +22,8 @@ import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
  * Maintains an existing volume. The volume is never recreated, whatever is missing. An instance is
  * used for one pass.
  */
-final class VolumeRepairPlanner {
-  private final VolumeContext context;
-  private final VolumeRecord.Created created;
-  private final PlanBuilder builder;
-
-  VolumeRepairPlanner(VolumeContext context, VolumeRecord.Created created, PlanBuilder builder) {
-    this.context = context;
-    this.created = created;
-    this.builder = builder;
-  }
-
+record VolumeRepairPlanner(
+    VolumeContext context, VolumeRecord.Created created, PlanBuilder builder) {
   void plan() {
     Optional<GlusterVolume> actual = context.observed();
     if (actual.isEmpty()) {

@@ -20,17 +20,11 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.StackName;
 
 /** Creates and prunes the swarm configs and secrets of a stack. */
-final class StackConfigsAndSecrets {
+record StackConfigsAndSecrets(DockerApiClient api) {
   static final String SERVICES = "/services";
   static final String NETWORKS = "/networks";
   static final String CONFIGS = "/configs";
   static final String SECRETS = "/secrets";
-
-  private final DockerApiClient api;
-
-  StackConfigsAndSecrets(DockerApiClient api) {
-    this.api = api;
-  }
 
   /** Lists the stack's objects of the given kind. */
   DockerApiResponse list(String kind, StackName stack) {

@@ -12,17 +12,9 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 
 /** Parses a config or secret. Exactly one key must specify the source of its content. */
-final class ConfigOrSecretParser {
+record ConfigOrSecretParser(Interpolator interpolator, ComposeDiagnostics diagnostics) {
   private static final List<String> SOURCES =
       List.of("file", "content", "environment", "external", "driver");
-
-  private final Interpolator interpolator;
-  private final ComposeDiagnostics diagnostics;
-
-  ConfigOrSecretParser(Interpolator interpolator, ComposeDiagnostics diagnostics) {
-    this.interpolator = interpolator;
-    this.diagnostics = diagnostics;
-  }
 
   Optional<ConfigOrSecret> parse(ComposeNode node, Entry entry) {
     Optional<ResourceName> key = key(node, entry);

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ServiceMount;
 
 /** Warns about data that a service can lose, and about databases on the shared volume. */
-final class DataPersistenceCheck {
+record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
   private static final String SHARED_VOLUME = "/opt/docker";
 
   /** A well-known database image, from any registry or publisher, and its usual data paths. */
@@ -43,12 +43,6 @@ final class DataPersistenceCheck {
               "/var/lib/influxdb2",
               "/var/lib/influxdb3"),
           new Database("Prometheus", "prometheus", "/prometheus"));
-
-  private final ComposeDiagnostics diagnostics;
-
-  DataPersistenceCheck(ComposeDiagnostics diagnostics) {
-    this.diagnostics = diagnostics;
-  }
 
   /** Checks one mount of a service. */
   void checkSource(ComposeNode service, ComposeNode node, ServiceMount mount) {

@@ -9,15 +9,9 @@ import org.personalcontainers.core.spec.InvalidValueException;
 /**
  * Validates the {@code restart} key. Docker claims to ignore it, but uses it as the restart policy.
  */
-final class RestartKeyCheck {
+record RestartKeyCheck(ComposeDiagnostics diagnostics) {
   private static final Pattern POLICIES =
       Pattern.compile("|no|always|unless-stopped|on-failure(:[0-9]{1,9})?");
-
-  private final ComposeDiagnostics diagnostics;
-
-  RestartKeyCheck(ComposeDiagnostics diagnostics) {
-    this.diagnostics = diagnostics;
-  }
 
   void check(ComposeNode service) {
     Optional<ComposeNode> restart = service.child("restart");

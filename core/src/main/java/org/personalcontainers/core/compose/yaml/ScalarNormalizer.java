@@ -23,7 +23,7 @@ import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
  * Interpolates and type-checks scalar values. The expected type determines how unquoted text is
  * interpreted.
  */
-final class ScalarNormalizer {
+record ScalarNormalizer(Interpolator interpolator, ComposeDiagnostics diagnostics) {
   private static final int MAX_NUMBER_LENGTH = 20;
   private static final Pattern COUNT = Pattern.compile("-?(0|[1-9][0-9]*)");
   private static final Pattern OCTAL_MODE = Pattern.compile("0o?([0-7]{1,4})");
@@ -41,14 +41,6 @@ final class ScalarNormalizer {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
   private static final Set<String> YES = Set.of("true", "yes", "on", "y");
   private static final Set<String> NO = Set.of("false", "no", "off", "n");
-
-  private final Interpolator interpolator;
-  private final ComposeDiagnostics diagnostics;
-
-  ScalarNormalizer(Interpolator interpolator, ComposeDiagnostics diagnostics) {
-    this.interpolator = interpolator;
-    this.diagnostics = diagnostics;
-  }
 
   Optional<YamlNode> normalize(KeyPath path, ScalarType type, YamlNode.Scalar scalar) {
     if (YamlValueDescriptions.isNull(scalar)) {

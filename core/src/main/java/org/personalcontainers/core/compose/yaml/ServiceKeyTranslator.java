@@ -8,7 +8,7 @@ import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /** Replaces the service keys of docker compose with their equivalents under {@code deploy}. */
-final class ServiceKeyTranslator {
+record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
   private static final String DEPENDS_ON = "depends_on";
 
   /** A service key and the path that replaces it. */
@@ -21,12 +21,6 @@ final class ServiceKeyTranslator {
           new Move("mem_limit", List.of("deploy", "resources", "limits", "memory")),
           new Move("pids_limit", List.of("deploy", "resources", "limits", "pids")),
           new Move("mem_reservation", List.of("deploy", "resources", "reservations", "memory")));
-
-  private final ComposeDiagnostics diagnostics;
-
-  ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
-    this.diagnostics = diagnostics;
-  }
 
   YamlNode.Mapping translate(YamlNode.Mapping document) {
     Set<KeyPath> jobs = jobs(new ComposeNode(KeyPath.ROOT, document));

@@ -13,15 +13,9 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /** Parses a service mount in short or long syntax. */
-final class ServiceMountParser {
+record ServiceMountParser(ComposeDiagnostics diagnostics) {
   private static final Set<String> TYPES =
       Set.of("volume", "bind", "tmpfs", "npipe", "cluster", "image");
-
-  private final ComposeDiagnostics diagnostics;
-
-  ServiceMountParser(ComposeDiagnostics diagnostics) {
-    this.diagnostics = diagnostics;
-  }
 
   Optional<ServiceMount> parse(ComposeNode node) {
     return node.tree() instanceof YamlNode.Scalar scalar

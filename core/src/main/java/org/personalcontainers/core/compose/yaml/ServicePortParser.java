@@ -16,7 +16,7 @@ import org.personalcontainers.core.spec.SpellingSuggester;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /** Parses a service port in short or long syntax. */
-final class ServicePortParser {
+record ServicePortParser(ComposeDiagnostics diagnostics) {
   private static final int MAX_LENGTH = 100;
   private static final Pattern SHORT =
       Pattern.compile(
@@ -28,12 +28,6 @@ final class ServicePortParser {
   private static final Map<String, Protocol> PROTOCOLS =
       Map.of("tcp", Protocol.TCP, "udp", Protocol.UDP, "sctp", Protocol.SCTP);
   private static final Map<String, Mode> MODES = Map.of("ingress", Mode.INGRESS, "host", Mode.HOST);
-
-  private final ComposeDiagnostics diagnostics;
-
-  ServicePortParser(ComposeDiagnostics diagnostics) {
-    this.diagnostics = diagnostics;
-  }
 
   Optional<ServicePort> parse(ComposeNode node) {
     return node.tree() instanceof YamlNode.Scalar scalar

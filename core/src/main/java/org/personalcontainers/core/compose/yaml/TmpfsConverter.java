@@ -17,7 +17,7 @@ import org.personalcontainers.core.spec.tree.YamlNode.Style;
  * Converts a service's {@code tmpfs:} and {@code shm_size:} keys, which {@code docker stack deploy}
  * ignores, to equivalent entries under {@code volumes:}.
  */
-final class TmpfsConverter {
+record TmpfsConverter(ComposeDiagnostics diagnostics) {
   private static final String KEY = "tmpfs";
   private static final String SHM_SIZE = "shm_size";
   private static final String SHM = "/dev/shm";
@@ -25,12 +25,6 @@ final class TmpfsConverter {
   private static final Pattern SIZE = Pattern.compile("size=([0-9]{1,9})([kKmMgG]?)");
   private static final Map<String, Long> UNITS =
       Map.of("", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
-
-  private final ComposeDiagnostics diagnostics;
-
-  TmpfsConverter(ComposeDiagnostics diagnostics) {
-    this.diagnostics = diagnostics;
-  }
 
   YamlNode.Mapping convert(YamlNode.Mapping document) {
     return YamlTreeEdits.mapServices(document, this::convert);

@@ -14,7 +14,7 @@ import org.personalcontainers.core.spec.InternalIngress;
  * Finds label mistakes that keep the Traefik of the core stack from routing to a running service.
  * They are only warnings, because the user may run a different Traefik.
  */
-final class TraefikLabelCheck {
+record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
   private static final String NETWORK = "proxy_traefik";
   private static final String ROUTERS = "traefik.http.routers.";
   private static final String SERVER = ".loadbalancer.server.";
@@ -23,14 +23,6 @@ final class TraefikLabelCheck {
 
   /** The middleware providers of the core stack's Traefik: service labels and its built-in ones. */
   private static final Set<String> PROVIDERS = Set.of("swarm", "internal");
-
-  private final ComposeDiagnostics diagnostics;
-  private final ComposeNode root;
-
-  TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
-    this.diagnostics = diagnostics;
-    this.root = root;
-  }
 
   void check(ComposeNode service) {
     service.child("labels").ifPresent(this::checkContainerLabels);

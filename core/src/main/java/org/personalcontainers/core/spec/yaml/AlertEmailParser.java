@@ -16,7 +16,7 @@ import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /** Parses the {@code alerts.email} section. */
-final class AlertEmailParser {
+record AlertEmailParser(ParseContext context) {
   static final String EXAMPLE = "{to: me@example.org, server: smtp.example.org:587}";
   private static final Pattern HOST_AND_PORT =
       Pattern.compile("(?:[A-Za-z0-9.-]{1,253}|\\[[0-9A-Fa-f:]{2,45}]):([1-9][0-9]{0,4})");
@@ -39,12 +39,6 @@ final class AlertEmailParser {
       KEYS.optionalKey("user", ScalarTypes.text("me@example.org"), Email::user);
   private static final SpecKey<SecretName> PASSWORD =
       KEYS.optionalKey("password", AlertsParser.SECRET, Email::password);
-
-  private final ParseContext context;
-
-  AlertEmailParser(ParseContext context) {
-    this.context = context;
-  }
 
   Optional<Email> parse(MappingReader fields) {
     List<EmailAddress> to = recipients(fields);

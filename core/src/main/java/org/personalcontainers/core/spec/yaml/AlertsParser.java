@@ -13,7 +13,7 @@ import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 
 /** Parses the {@code alerts} section. */
-final class AlertsParser {
+record AlertsParser(ParseContext context) {
   static final String EXAMPLE = "{ntfy: {url: https://ntfy.example.org/home}}";
 
   /** The error omits the value, which is probably the credential itself. */
@@ -71,12 +71,6 @@ final class AlertsParser {
           "webhook", WEBHOOK_KEYS, AlertsSpec::webhook, "{url: secret:webhook_url}");
   private static final SpecKey<AlertUrl> HEARTBEAT =
       KEYS.optionalKey("heartbeat", URL, AlertsSpec::heartbeat);
-
-  private final ParseContext context;
-
-  AlertsParser(ParseContext context) {
-    this.context = context;
-  }
 
   /** An invalid value is recorded as a problem and leaves the default in place. */
   AlertsSpec parse(MappingReader fields) {

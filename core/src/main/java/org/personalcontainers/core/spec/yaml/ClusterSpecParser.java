@@ -18,7 +18,7 @@ import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /** Parses all sections of cluster.yml, and continues after errors. */
-final class ClusterSpecParser {
+record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
   static final SpecSection<ClusterSpec> KEYS = new SpecSection<>();
 
   static final SpecKey<ClusterName> CLUSTER =
@@ -46,14 +46,6 @@ final class ClusterSpecParser {
       KEYS.optionalSection("alerts", AlertsParser.KEYS, ClusterSpec::alerts, AlertsParser.EXAMPLE);
   static final String STACKS =
       KEYS.collection("stacks", StacksParser.KEYS.byName(), ClusterSpec::stacks);
-
-  private final ParseContext context;
-  private final HostNameResolver resolver;
-
-  ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
-    this.context = context;
-    this.resolver = resolver;
-  }
 
   ClusterSpecResult parse(YamlNode.Mapping tree) {
     MappingReader root = new MappingReader(context, KeyPath.ROOT, tree, KEYS.names());

@@ -26,7 +26,7 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 
 /** Parses the {@code ingress} section. */
-final class IngressParser {
+record IngressParser(ParseContext context, PartialNodeSpecs nodes) {
   private static final String LETS_ENCRYPT = "letsencrypt";
   private static final String LETS_ENCRYPT_STAGING = "letsencrypt-staging";
   private static final int MAX_URL_LENGTH = 500;
@@ -73,14 +73,6 @@ final class IngressParser {
   private static final SpecKey<Ui> UI =
       KEYS.key("ui", ScalarTypes.oneOf(Ui.values()), IngressSpec::ui)
           .orDefault(IngressSpec.DEFAULT.ui(), "the web UI is only on port 7670");
-
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-
-  IngressParser(ParseContext context, PartialNodeSpecs nodes) {
-    this.context = context;
-    this.nodes = nodes;
-  }
 
   /** An invalid value is recorded as a problem and leaves the default in place. */
   IngressSpec parse(MappingReader fields) {

@@ -26,7 +26,7 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses {@code ingress.zones} and {@code ingress.wildcards}. */
-final class IngressZonesParser {
+record IngressZonesParser(ParseContext context, MappingReader ingress) {
   static final SpecSection<DnsZone> KEYS = new SpecSection<>();
 
   private static final SpecKey<Provider> PROVIDER =
@@ -62,14 +62,6 @@ final class IngressZonesParser {
 
   private static final ScalarType<DomainName> WILDCARD =
       ScalarTypes.custom("example.org", IngressZonesParser::wildcard);
-
-  private final ParseContext context;
-  private final MappingReader ingress;
-
-  IngressZonesParser(ParseContext context, MappingReader ingress) {
-    this.context = context;
-    this.ingress = ingress;
-  }
 
   private enum Provider {
     RFC2136,

@@ -17,7 +17,7 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses all keys of join.yml, and continues after errors. */
-final class JoinFileParser {
+record JoinFileParser(ParseContext context) {
   static final List<String> KEYS = List.of("cluster", "key", "managers");
 
   /** Each entry costs a connection attempt, and more entries would not help. */
@@ -28,12 +28,6 @@ final class JoinFileParser {
       new SpecKey<>("key", ScalarTypes.custom("pc-...", JoinKey::parse)).required();
   private static final ScalarType<AgentAddress> AGENT_ADDRESS =
       ScalarTypes.custom("pi1.local", AgentAddress::parse);
-
-  private final ParseContext context;
-
-  JoinFileParser(ParseContext context) {
-    this.context = context;
-  }
 
   JoinFileResult parse(YamlNode.Mapping tree) {
     MappingReader root = new MappingReader(context, KeyPath.ROOT, tree, KEYS);

@@ -10,19 +10,9 @@ import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 
 /** Validates a macvlan network, which shares the LAN with the router and the nodes. */
-final class MacvlanValidator {
+record MacvlanValidator(ParseContext context, PartialNodeSpecs nodes, SubnetSuggester suggester) {
   private static final String POOL_REMEDY =
       "use a part of the subnet outside your router's DHCP range";
-
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-  private final SubnetSuggester suggester;
-
-  MacvlanValidator(ParseContext context, PartialNodeSpecs nodes, SubnetSuggester suggester) {
-    this.context = context;
-    this.nodes = nodes;
-    this.suggester = suggester;
-  }
 
   void validate(PartialNetworkSpec.Macvlan network) {
     network.subnet().ifPresent(subnet -> validate(network, subnet));

@@ -15,15 +15,7 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses the {@code managers} key: auto, or an odd number of node names. */
-final class ManagersParser {
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-
-  ManagersParser(ParseContext context, PartialNodeSpecs nodes) {
-    this.context = context;
-    this.nodes = nodes;
-  }
-
+record ManagersParser(ParseContext context, PartialNodeSpecs nodes) {
   Optional<ManagerSelection> parse(MappingReader root) {
     KeyPath path = root.path(ClusterSpecParser.MANAGERS);
     Optional<YamlNode> tree = root.node(ClusterSpecParser.MANAGERS);

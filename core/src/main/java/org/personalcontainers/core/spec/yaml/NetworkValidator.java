@@ -7,15 +7,7 @@ import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.ParseContext;
 
 /** Validates networks against each other and against the nodes. */
-final class NetworkValidator {
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-
-  NetworkValidator(ParseContext context, PartialNodeSpecs nodes) {
-    this.context = context;
-    this.nodes = nodes;
-  }
-
+record NetworkValidator(ParseContext context, PartialNodeSpecs nodes) {
   void validate(List<PartialNetworkSpec> networks) {
     SubnetSuggester suggester = SubnetSuggester.of(networks, nodes);
     OverlayValidator overlays = new OverlayValidator(context, nodes, suggester);

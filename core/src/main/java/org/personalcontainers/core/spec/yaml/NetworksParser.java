@@ -28,7 +28,7 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 
 /** Parses the {@code networks} section. The ingress network is always added. */
-final class NetworksParser {
+record NetworksParser(ParseContext context, PartialNodeSpecs nodes) {
   static final String INGRESS_NETWORK = "proxy_traefik";
   static final Subnet INGRESS_SUBNET = NetworkSpec.INGRESS_SUBNET;
 
@@ -89,14 +89,6 @@ final class NetworksParser {
   /** The networks that Docker creates itself. */
   private static final Set<String> RESERVED_NAMES =
       Set.of("ingress", "bridge", "host", "none", "default", "docker_gwbridge");
-
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-
-  NetworksParser(ParseContext context, PartialNodeSpecs nodes) {
-    this.context = context;
-    this.nodes = nodes;
-  }
 
   private enum Driver {
     OVERLAY,

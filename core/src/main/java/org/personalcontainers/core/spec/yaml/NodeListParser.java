@@ -14,15 +14,7 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses lists of node names. */
-final class NodeListParser {
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-
-  NodeListParser(ParseContext context, PartialNodeSpecs nodes) {
-    this.context = context;
-    this.nodes = nodes;
-  }
-
+record NodeListParser(ParseContext context, PartialNodeSpecs nodes) {
   /** Returns the names, or empty if one is invalid or duplicated. */
   Optional<List<NodeName>> parse(KeyPath path, YamlNode.Sequence sequence) {
     Map<NodeName, Integer> names = new LinkedHashMap<>();

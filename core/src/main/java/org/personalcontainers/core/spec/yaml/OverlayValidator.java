@@ -8,7 +8,7 @@ import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 
 /** Validates an overlay network. */
-final class OverlayValidator {
+record OverlayValidator(ParseContext context, PartialNodeSpecs nodes, SubnetSuggester suggester) {
   /** The network address, the broadcast address and the gateway. */
   private static final int RESERVED_ADDRESSES = 3;
 
@@ -21,16 +21,6 @@ final class OverlayValidator {
           new Reserved("169.254.0.0/16", "the link-local range"),
           new Reserved("0.0.0.0/8", "a reserved range"),
           new Reserved("224.0.0.0/3", "a reserved range"));
-
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-  private final SubnetSuggester suggester;
-
-  OverlayValidator(ParseContext context, PartialNodeSpecs nodes, SubnetSuggester suggester) {
-    this.context = context;
-    this.nodes = nodes;
-    this.suggester = suggester;
-  }
 
   void validate(PartialNetworkSpec.Overlay overlay) {
     overlay.subnet().ifPresent(subnet -> validate(overlay.path().key("subnet"), subnet));

@@ -8,17 +8,7 @@ import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 
 /** Validates a volume's replicas and arbiter against the nodes. */
-final class ReplicaValidator {
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-  private final Optional<Driver> driver;
-
-  ReplicaValidator(ParseContext context, PartialNodeSpecs nodes, Optional<Driver> driver) {
-    this.context = context;
-    this.nodes = nodes;
-    this.driver = driver;
-  }
-
+record ReplicaValidator(ParseContext context, PartialNodeSpecs nodes, Optional<Driver> driver) {
   void validate(List<PartialVolumeSpec> volumes) {
     volumes.forEach(this::validate);
   }

@@ -13,19 +13,13 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 
 /** Parses the {@code stacks} section. */
-final class StacksParser {
+record StacksParser(ParseContext context) {
   static final SpecSection<StackSpec> KEYS = new SpecSection<>();
 
   private static final String SET =
       KEYS.collection("set", NamedEntries.TEXT.byName(), StackSpec::settings);
 
   private static final String EXAMPLE = "core: {set: {traefik_version: v3.7.15}}";
-
-  private final ParseContext context;
-
-  StacksParser(ParseContext context) {
-    this.context = context;
-  }
 
   SortedMap<StackName, StackSpec> parse(MappingReader root) {
     SortedMap<StackName, StackSpec> stacks = new TreeMap<>();

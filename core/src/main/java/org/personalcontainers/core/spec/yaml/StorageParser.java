@@ -20,7 +20,7 @@ import org.personalcontainers.core.spec.tree.YamlNode.Extent;
  * Parses the {@code storage} section. The volume "docker" is added unless another one is mounted in
  * its place.
  */
-final class StorageParser {
+record StorageParser(ParseContext context, PartialNodeSpecs nodes) {
   static final SpecSection<StorageSpec> KEYS = new SpecSection<>();
 
   private static final SpecKey<Driver> DRIVER =
@@ -32,14 +32,6 @@ final class StorageParser {
 
   private static final int MIN_NODES_FOR_GLUSTER = 3;
   private static final int MAX_VOLUMES = 200;
-
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-
-  StorageParser(ParseContext context, PartialNodeSpecs nodes) {
-    this.context = context;
-    this.nodes = nodes;
-  }
 
   Optional<StorageSpec> parse(MappingReader storage) {
     Optional<Driver> driver = driver(storage);

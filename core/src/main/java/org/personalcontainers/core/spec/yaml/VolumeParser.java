@@ -16,7 +16,7 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses one volume under {@code storage.volumes}. */
-final class VolumeParser {
+record VolumeParser(ParseContext context, PartialNodeSpecs nodes, Optional<Driver> driver) {
   static final String DOCKER = "docker";
   static final SpecSection<VolumeSpec> KEYS = new SpecSection<>();
 
@@ -42,16 +42,6 @@ final class VolumeParser {
           volume -> Optional.of(volume.nodes()).filter(listed -> !listed.isEmpty()));
 
   private static final int DEFAULT_REPLICAS = 3;
-
-  private final ParseContext context;
-  private final PartialNodeSpecs nodes;
-  private final Optional<Driver> driver;
-
-  VolumeParser(ParseContext context, PartialNodeSpecs nodes, Optional<Driver> driver) {
-    this.context = context;
-    this.nodes = nodes;
-    this.driver = driver;
-  }
 
   static boolean hasDefaultMount(Entry volume) {
     return volume.value() instanceof YamlNode.Mapping fields

@@ -11,7 +11,7 @@ import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 
 /** Validates volume paths against each other and against system directories. */
-final class VolumePathValidator {
+record VolumePathValidator(ParseContext context) {
   /** Directories whose existing content a mount would hide. */
   private static final Set<String> SHARED_DIRECTORIES =
       Set.of("/home", "/media", "/mnt", "/opt", "/root", "/srv", "/usr", "/var", "/var/lib");
@@ -40,12 +40,6 @@ final class VolumePathValidator {
               "/var/tmp")
           .map(HostPath::new)
           .toList();
-
-  private final ParseContext context;
-
-  VolumePathValidator(ParseContext context) {
-    this.context = context;
-  }
 
   void validate(List<PartialVolumeSpec> volumes) {
     List<PathUse> previous = new ArrayList<>();

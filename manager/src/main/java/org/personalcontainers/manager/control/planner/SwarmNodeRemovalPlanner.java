@@ -17,17 +17,7 @@ import org.personalcontainers.core.step.SwarmStep;
  * The remaining managers execute all steps, because the machine can be dead or reused. An instance
  * is used for one pass.
  */
-final class SwarmNodeRemovalPlanner {
-  private final PlanningInput input;
-  private final SwarmView view;
-  private final PlanBuilder builder;
-
-  SwarmNodeRemovalPlanner(PlanningInput input, SwarmView view, PlanBuilder builder) {
-    this.input = input;
-    this.view = view;
-    this.builder = builder;
-  }
-
+record SwarmNodeRemovalPlanner(PlanningInput input, SwarmView view, PlanBuilder builder) {
   void plan(SwarmNode member) {
     PlanSubject subject = PlanSubject.Kind.SWARM_MEMBER.named(member.hostname());
     if (member.role() == SwarmRole.MANAGER) {
