@@ -1,9 +1,10 @@
 package org.personalcontainers.core.cert;
 
 import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.StringValue;
 
 /** The name that a certificate is issued for: a domain or a wildcard. */
-public record CertificateDomain(String value) implements Comparable<CertificateDomain> {
+public record CertificateDomain(String value) implements StringValue<CertificateDomain> {
   private static final String WILDCARD_PREFIX = "*.";
 
   public CertificateDomain {
@@ -41,11 +42,6 @@ public record CertificateDomain(String value) implements Comparable<CertificateD
         || (isWildcard()
             && !other.isWildcard()
             && other.value.substring(other.value.indexOf('.') + 1).equals(domain().value()));
-  }
-
-  @Override
-  public int compareTo(CertificateDomain other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -7,12 +7,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StringValue;
 
 /**
  * The normalized source of a bind mount on the user's machine, such as {@code ./html}, {@code
  * ../shared} or {@code ~/music}.
  */
-public record BindSourcePath(String value) implements Comparable<BindSourcePath> {
+public record BindSourcePath(String value) implements StringValue<BindSourcePath> {
   private static final int MAX_LENGTH = 1_000;
 
   public BindSourcePath {
@@ -90,11 +91,6 @@ public record BindSourcePath(String value) implements Comparable<BindSourcePath>
 
   private static String shortHash(String text) {
     return ContentHash.of(text.getBytes(StandardCharsets.UTF_8)).value().substring(0, 6);
-  }
-
-  @Override
-  public int compareTo(BindSourcePath other) {
-    return value.compareTo(other.value);
   }
 
   @Override

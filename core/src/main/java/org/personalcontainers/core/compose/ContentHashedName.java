@@ -2,12 +2,13 @@ package org.personalcontainers.core.compose;
 
 import java.nio.charset.StandardCharsets;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StringValue;
 
 /**
  * The swarm name of a config or secret. Both are immutable in swarm, so the name ends in a content
  * hash: new content creates a new object, and the services are updated to use it.
  */
-public record ContentHashedName(String value) implements Comparable<ContentHashedName> {
+public record ContentHashedName(String value) implements StringValue<ContentHashedName> {
   /** Swarm's limit for object names. */
   static final int MAX_LENGTH = 64;
 
@@ -41,11 +42,6 @@ public record ContentHashedName(String value) implements Comparable<ContentHashe
     }
     String nameHash = ContentHash.of(name.getBytes(StandardCharsets.UTF_8)).value().substring(0, 8);
     return name.substring(0, maxLength - nameHash.length() - 1) + "-" + nameHash;
-  }
-
-  @Override
-  public int compareTo(ContentHashedName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

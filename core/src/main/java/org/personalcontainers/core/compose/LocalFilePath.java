@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StringValue;
 
 /**
  * The path of a file that is uploaded with a compose file: relative to its directory, absolute, or
  * below {@code ~}. Only the client opens it; the manager uses it as a key.
  */
-public record LocalFilePath(String value) implements Comparable<LocalFilePath> {
+public record LocalFilePath(String value) implements StringValue<LocalFilePath> {
   private static final int MAX_LENGTH = 1_000;
 
   public LocalFilePath {
@@ -59,11 +60,6 @@ public record LocalFilePath(String value) implements Comparable<LocalFilePath> {
   /** Returns the path as a user would write it. */
   public String display() {
     return isOutside() ? value : "./" + value;
-  }
-
-  @Override
-  public int compareTo(LocalFilePath other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -1,14 +1,11 @@
 package org.personalcontainers.core.compose;
 
+import org.personalcontainers.core.spec.StringValue;
+
 /** The name of a network, volume, config or secret in a stack. */
-public record ResourceName(String value) implements Comparable<ResourceName> {
+public record ResourceName(String value) implements StringValue<ResourceName> {
   public ResourceName {
     ComposeNameValidator.validate("name", value, 64);
-  }
-
-  @Override
-  public int compareTo(ResourceName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -1,14 +1,11 @@
 package org.personalcontainers.core.compose;
 
+import org.personalcontainers.core.spec.StringValue;
+
 /** The name of a service within its stack. */
-public record ServiceName(String value) implements Comparable<ServiceName> {
+public record ServiceName(String value) implements StringValue<ServiceName> {
   public ServiceName {
     ComposeNameValidator.validate("service name", value, 63);
-  }
-
-  @Override
-  public int compareTo(ServiceName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -2,9 +2,10 @@ package org.personalcontainers.core.compose;
 
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StringValue;
 
 /** The name of a service in the swarm. For a service of a stack, it is STACK_SERVICE. */
-public record SwarmServiceName(String value) implements Comparable<SwarmServiceName> {
+public record SwarmServiceName(String value) implements StringValue<SwarmServiceName> {
   private static final Pattern VALID = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}");
 
   public SwarmServiceName {
@@ -17,11 +18,6 @@ public record SwarmServiceName(String value) implements Comparable<SwarmServiceN
 
   public static boolean isValid(String value) {
     return VALID.matcher(value).matches();
-  }
-
-  @Override
-  public int compareTo(SwarmServiceName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

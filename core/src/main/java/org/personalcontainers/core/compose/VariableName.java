@@ -4,9 +4,10 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StringValue;
 
 /** The name in <code>${...}</code>. It follows the rules for shell variable names. */
-public record VariableName(String value) implements Comparable<VariableName> {
+public record VariableName(String value) implements StringValue<VariableName> {
   /** A regular expression for the parts of a name that suggest a secret value. */
   public static final String SECRET_WORDS = "PASS|SECRET|TOKEN|KEY|CREDENTIAL|AUTH";
 
@@ -43,11 +44,6 @@ public record VariableName(String value) implements Comparable<VariableName> {
   /** Wraps the text as a secret or plain value, depending on this name. */
   public VariableValue toValue(String text) {
     return isLikelySecret() ? new VariableValue.Secret(text) : new VariableValue.Plain(text);
-  }
-
-  @Override
-  public int compareTo(VariableName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

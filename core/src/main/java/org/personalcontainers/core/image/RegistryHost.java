@@ -4,9 +4,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StringValue;
 
 /** The host name and optional port of an image registry, such as {@code ghcr.io}. */
-public record RegistryHost(String value) implements Comparable<RegistryHost> {
+public record RegistryHost(String value) implements StringValue<RegistryHost> {
   private static final Pattern PATTERN =
       Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}(?::[0-9]{1,5})?");
   private static final Set<String> DOCKER_HUB_ALIASES =
@@ -44,11 +45,6 @@ public record RegistryHost(String value) implements Comparable<RegistryHost> {
   /** Returns the name under which Docker looks up the credentials. */
   public String serverAddress() {
     return equals(DOCKER_HUB) ? "https://index.docker.io/v1/" : value;
-  }
-
-  @Override
-  public int compareTo(RegistryHost other) {
-    return value.compareTo(other.value);
   }
 
   @Override

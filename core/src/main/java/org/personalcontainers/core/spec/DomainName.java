@@ -3,7 +3,7 @@ package org.personalcontainers.core.spec;
 import java.util.regex.Pattern;
 
 /** A DNS name, such as example.org, in lower case. */
-public record DomainName(String value) implements Comparable<DomainName> {
+public record DomainName(String value) implements StringValue<DomainName> {
   private static final Pattern PATTERN =
       Pattern.compile("([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -18,11 +18,6 @@ public record DomainName(String value) implements Comparable<DomainName> {
   /** Returns whether this name is the given domain or a subdomain of it. */
   public boolean isIn(DomainName other) {
     return value.equals(other.value) || value.endsWith("." + other.value);
-  }
-
-  @Override
-  public int compareTo(DomainName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A normalized absolute path on a node, without "..", repeated slashes or a trailing slash. */
-public record HostPath(String value) implements Comparable<HostPath> {
+public record HostPath(String value) implements StringValue<HostPath> {
   /** A systemd mount unit is named after its path, and unit names are limited to 255 characters. */
   private static final int MAX_LENGTH = 200;
 
@@ -38,11 +38,6 @@ public record HostPath(String value) implements Comparable<HostPath> {
 
   public boolean isBelow(HostPath other) {
     return value.startsWith(other.value + "/");
-  }
-
-  @Override
-  public int compareTo(HostPath other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * An IPv4 or IPv6 address in canonical form. Host names are not accepted, so no lookup ever
  * happens.
  */
-public record IpAddress(String value) implements Comparable<IpAddress> {
+public record IpAddress(String value) implements StringValue<IpAddress> {
   /** The JDK also accepts "10.1" and "0x7f.1", which are most likely typing errors. */
   private static final Pattern DOTTED_QUAD =
       Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
@@ -85,11 +85,6 @@ public record IpAddress(String value) implements Comparable<IpAddress> {
     return new InvalidValueException(
         "invalid IP address " + InvalidValueException.quoted(text),
         "use an address such as 192.168.1.11 or fd00::11");
-  }
-
-  @Override
-  public int compareTo(IpAddress other) {
-    return value.compareTo(other.value);
   }
 
   @Override

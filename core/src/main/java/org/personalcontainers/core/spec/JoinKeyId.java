@@ -3,7 +3,7 @@ package org.personalcontainers.core.spec;
 import java.util.regex.Pattern;
 
 /** The ID of a join key in lists and messages: a prefix of its hash. */
-public record JoinKeyId(String value) implements Comparable<JoinKeyId> {
+public record JoinKeyId(String value) implements StringValue<JoinKeyId> {
   private static final Pattern PATTERN = Pattern.compile("[0-9a-f]{16}");
 
   public JoinKeyId {
@@ -12,11 +12,6 @@ public record JoinKeyId(String value) implements Comparable<JoinKeyId> {
           "invalid join key ID " + InvalidValueException.quoted(value),
           "to list the IDs, run: pcctl cluster key ls");
     }
-  }
-
-  @Override
-  public int compareTo(JoinKeyId other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.spec;
 
 /** The key of a node label. */
-public record LabelName(String value) implements Comparable<LabelName> {
+public record LabelName(String value) implements StringValue<LabelName> {
   /** The prefix of labels that the cluster sets itself. */
   public static final String RESERVED_PREFIX = "org.personalcontainers.";
 
@@ -10,11 +10,6 @@ public record LabelName(String value) implements Comparable<LabelName> {
 
   public LabelName {
     NameValidator.validate("label name", value, NameValidator.LABEL, 128);
-  }
-
-  @Override
-  public int compareTo(LabelName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -1,14 +1,9 @@
 package org.personalcontainers.core.spec;
 
 /** The name of a Docker network. */
-public record NetworkName(String value) implements Comparable<NetworkName> {
+public record NetworkName(String value) implements StringValue<NetworkName> {
   public NetworkName {
     NameValidator.validate("network name", value, NameValidator.OBJECT, 64);
-  }
-
-  @Override
-  public int compareTo(NetworkName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

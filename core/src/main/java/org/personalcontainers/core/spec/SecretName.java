@@ -1,14 +1,9 @@
 package org.personalcontainers.core.spec;
 
 /** The name of a cluster secret, such as {@code token} or {@code db.password}. */
-public record SecretName(String value) implements Comparable<SecretName> {
+public record SecretName(String value) implements StringValue<SecretName> {
   public SecretName {
     NameValidator.validate("secret name", value, NameValidator.COMPOSE, 64);
-  }
-
-  @Override
-  public int compareTo(SecretName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package org.personalcontainers.core.status;
 
+import org.personalcontainers.core.spec.StringValue;
+
 /** The ID that Gluster gives to a file. All copies of the file have the same one. */
-public record Gfid(String value) implements Comparable<Gfid> {
+public record Gfid(String value) implements StringValue<Gfid> {
   public Gfid {
     if (!isValid(value)) {
       throw new IllegalArgumentException("a GFID must be a UUID");
@@ -10,11 +12,6 @@ public record Gfid(String value) implements Comparable<Gfid> {
 
   public static boolean isValid(String value) {
     return value.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-  }
-
-  @Override
-  public int compareTo(Gfid other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -1,16 +1,13 @@
 package org.personalcontainers.core.status;
 
+import org.personalcontainers.core.spec.StringValue;
+
 /** The ID of a swarm. */
-public record SwarmId(String value) implements Comparable<SwarmId> {
+public record SwarmId(String value) implements StringValue<SwarmId> {
   public SwarmId {
     if (value.isBlank()) {
       throw new IllegalArgumentException("swarm ID must not be blank");
     }
-  }
-
-  @Override
-  public int compareTo(SwarmId other) {
-    return value.compareTo(other.value);
   }
 
   @Override

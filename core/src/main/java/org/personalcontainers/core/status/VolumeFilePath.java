@@ -6,13 +6,14 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StringValue;
 
 /**
  * A path that starts at the root of a volume. Containers can use any bytes in a file name, so a
  * backslash, a control character or invalid UTF-8 is written as {@code \xHH}. The value is safe to
  * print.
  */
-public record VolumeFilePath(String value) implements Comparable<VolumeFilePath> {
+public record VolumeFilePath(String value) implements StringValue<VolumeFilePath> {
   private static final Pattern TOKEN = Pattern.compile("(?s)\\\\x(\\p{XDigit}{2})|.");
 
   public VolumeFilePath {
@@ -76,11 +77,6 @@ public record VolumeFilePath(String value) implements Comparable<VolumeFilePath>
         && character != 0xfffd
         && !Character.isISOControl(character)
         && Character.getType(character) != Character.FORMAT;
-  }
-
-  @Override
-  public int compareTo(VolumeFilePath other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -1,16 +1,13 @@
 package org.personalcontainers.core.status;
 
+import org.personalcontainers.core.spec.StringValue;
+
 /** The ID of a Gluster volume. */
-public record VolumeId(String value) implements Comparable<VolumeId> {
+public record VolumeId(String value) implements StringValue<VolumeId> {
   public VolumeId {
     if (value.isBlank()) {
       throw new IllegalArgumentException("volume ID must not be blank");
     }
-  }
-
-  @Override
-  public int compareTo(VolumeId other) {
-    return value.compareTo(other.value);
   }
 
   @Override

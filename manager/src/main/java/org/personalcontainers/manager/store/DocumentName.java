@@ -1,12 +1,13 @@
 package org.personalcontainers.manager.store;
 
 import java.util.regex.Pattern;
+import org.personalcontainers.core.spec.StringValue;
 
 /**
  * A slash-separated document name, such as {@code cluster}, {@code history/12} or {@code
  * admission/pi1}.
  */
-public record DocumentName(String value) implements Comparable<DocumentName> {
+public record DocumentName(String value) implements StringValue<DocumentName> {
   private static final int MAX_LENGTH = 200;
   private static final Pattern PATTERN =
       Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*");
@@ -22,11 +23,6 @@ public record DocumentName(String value) implements Comparable<DocumentName> {
   /** Returns the name {@code prefix/id}. */
   public static DocumentName of(String prefix, Object id) {
     return new DocumentName(prefix + "/" + id);
-  }
-
-  @Override
-  public int compareTo(DocumentName other) {
-    return value.compareTo(other.value);
   }
 
   @Override

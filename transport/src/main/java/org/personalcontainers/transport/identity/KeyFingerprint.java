@@ -5,9 +5,10 @@ import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.spec.StringValue;
 
 /** The SHA-256 hash of an X.509-encoded public key, in lower-case hexadecimal. */
-public record KeyFingerprint(String value) implements Comparable<KeyFingerprint> {
+public record KeyFingerprint(String value) implements StringValue<KeyFingerprint> {
   private static final Pattern PATTERN = Pattern.compile("[0-9a-f]{64}");
   private static final int SHORT_LENGTH = 16;
 
@@ -29,11 +30,6 @@ public record KeyFingerprint(String value) implements Comparable<KeyFingerprint>
   /** Returns a prefix for display and for short names. Never use it for authentication. */
   public String shortened() {
     return value.substring(0, SHORT_LENGTH);
-  }
-
-  @Override
-  public int compareTo(KeyFingerprint other) {
-    return value.compareTo(other.value);
   }
 
   @Override

@@ -1,9 +1,10 @@
 package org.personalcontainers.manager.store.encryption;
 
 import java.util.regex.Pattern;
+import org.personalcontainers.core.spec.StringValue;
 
 /** The id of an encryption key. The key cannot be derived from it. */
-public record EncryptionKeyId(String value) implements Comparable<EncryptionKeyId> {
+public record EncryptionKeyId(String value) implements StringValue<EncryptionKeyId> {
   static final int LENGTH = 16;
   private static final Pattern PATTERN = Pattern.compile("[0-9a-f]{" + LENGTH + "}");
 
@@ -14,11 +15,6 @@ public record EncryptionKeyId(String value) implements Comparable<EncryptionKeyI
     if (!PATTERN.matcher(value).matches()) {
       throw new IllegalArgumentException("a key id must be " + LENGTH + " hexadecimal digits");
     }
-  }
-
-  @Override
-  public int compareTo(EncryptionKeyId other) {
-    return value.compareTo(other.value);
   }
 
   @Override
