@@ -263,7 +263,7 @@ export const sum = (values: number[]) => values.reduce((total, value) => total +
 export const imageUpdatesOf = (stack: string) =>
   stacks.value!.updates.filter((update) => update.stack === stack);
 
-export const isApp = (stack: Stack) => !!stack.source?.file.startsWith("app ");
+export const isApp = (stack: Stack) => !!stack.source?.app;
 
 /** Shows the first finding of each stack, unless the page lists the findings. */
 export const StackTable = ({ rows, findingsShown }: { rows: Stack[]; findingsShown?: boolean }) => (

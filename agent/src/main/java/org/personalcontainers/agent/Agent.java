@@ -16,7 +16,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
 import org.personalcontainers.agent.doctor.DiagnosticsEndpoint;
@@ -65,9 +64,7 @@ import org.personalcontainers.agent.status.TaskCountWatcher;
 import org.personalcontainers.agent.system.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
-import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.health.NodeHealth;
-import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
@@ -343,10 +340,10 @@ final class Agent implements AutoCloseable {
 
   /** Each probe returns within a second, and does slow work in the background. */
   private AgentRoute healthRoute() {
-    Supplier<Fact<MachineHealth>> machine =
+    MachineProbe machine =
         new MachineProbe(
             paths.root(), host::brickRoots, new ProcessCommandRunner(List.of()), System::nanoTime);
-    Supplier<Fact<StorageHealth>> storage =
+    StorageHealthProbe storage =
         new StorageHealthProbe(
             paths.root(),
             gluster,

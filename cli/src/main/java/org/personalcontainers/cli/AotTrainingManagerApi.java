@@ -109,7 +109,7 @@ final class AotTrainingManagerApi implements AutoCloseable {
       return JsonCodec.of(StackTasks.class).write(tasks());
     }
     if (path.endsWith("/source")) {
-      StackSource empty = new StackSource("", "", new TreeMap<>(), new TreeMap<>());
+      StackSource empty = new StackSource("", false, "", new TreeMap<>(), new TreeMap<>());
       return JsonCodec.of(StackSource.class).write(empty);
     }
     StackName name = new StackName(path.substring("/v1/stacks/".length()));
@@ -117,7 +117,8 @@ final class AotTrainingManagerApi implements AutoCloseable {
   }
 
   private static StackList stacks() {
-    StackList.Source source = new StackList.Source(CONTENT, "shop.yml", Instant.EPOCH, "root");
+    StackList.Source source =
+        new StackList.Source(CONTENT, "shop.yml", false, Instant.EPOCH, "root");
     StackList.Service web = new StackList.Service(WEB, "shop:1", 1, 1, StackList.State.RUNNING, "");
     return new StackList(
         "1",

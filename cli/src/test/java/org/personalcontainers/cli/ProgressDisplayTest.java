@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.change.ProgressDisplay;
+import org.personalcontainers.cli.change.ProgressDisplay.Line;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.output.OutputFormat;
@@ -36,30 +37,32 @@ final class ProgressDisplayTest {
         new CliResult.FakeEnvironment(variables, CliEnvironment.OutputKind.TERMINAL));
   }
 
-  private String draw(List<String> nodes) {
+  private String draw(List<Line> nodes) {
     output.reset();
-    List<String> all = new ArrayList<>(nodes);
-    all.add("home: reconciling");
-    progress.show(all);
+    List<Line> all = new ArrayList<>(nodes);
+    all.add(new Line("home: reconciling"));
+    progress.showLines(all);
     return output.toString(StandardCharsets.UTF_8).replaceAll("\u001b\\[\\?7[hl]", "");
   }
 
-  private static List<String> nodes(String status) {
-    return IntStream.range(10, 60).mapToObj(node -> "pi" + node + "  " + status).toList();
+  private static List<Line> nodes(String status) {
+    return IntStream.range(10, 60).mapToObj(node -> new Line("pi" + node, 4, status)).toList();
   }
 
   @Test
   void collapsesLinesWithSameStatus() {
-    List<String> nodes = new ArrayList<>(nodes("Ready"));
-    nodes.set(7, "pi17  join the swarm (2s)");
+    List<Line> nodes = new ArrayList<>(nodes("Ready"));
+    nodes.set(7, new Line("pi17", 4, "join the swarm (2s)"));
     String expected = "pi10 and 48 more: Ready\npi17  join the swarm (2s)\nhome: reconciling\n";
     assertEquals(expected, draw(nodes));
   }
 
   @Test
   void drawsNoMoreLinesThanFit() {
-    List<String> nodes =
-        nodes("").stream().map(name -> name + "status of " + name.strip()).toList();
+    List<Line> nodes =
+        nodes("").stream()
+            .map(line -> new Line(line.name(), 4, "status of " + line.name()))
+            .toList();
     String first = draw(nodes);
     assertEquals(11, first.lines().count(), first);
     assertTrue(first.startsWith("41 more lines\npi51  status of pi51\n"), first);

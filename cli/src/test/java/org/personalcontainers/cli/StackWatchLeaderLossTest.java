@@ -64,7 +64,7 @@ final class StackWatchLeaderLossTest {
 
   private static StackList blog(StackList.State state, char content) {
     ContentHash hash = new ContentHash(String.valueOf(content).repeat(64));
-    StackList.Source source = new StackList.Source(hash, "blog.yml", Instant.EPOCH, "anna");
+    StackList.Source source = new StackList.Source(hash, "blog.yml", false, Instant.EPOCH, "anna");
     StackName name = new StackName("blog");
     return new StackList(
         "h", List.of(new StackList.Stack(name, state, "", Optional.of(source), List.of())));

@@ -62,7 +62,8 @@ final class StackWatchTimeoutTest {
   }
 
   private static StackList blog(State state, long startPeriodSeconds) {
-    StackList.Source source = new StackList.Source(CONTENT, "blog.yml", Instant.EPOCH, "anna");
+    StackList.Source source =
+        new StackList.Source(CONTENT, "blog.yml", false, Instant.EPOCH, "anna");
     return new StackList(
         "h",
         List.of(

@@ -14,7 +14,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.agent.usage.KernelFile;
 import org.personalcontainers.core.health.MachineHealth;
-import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
@@ -23,7 +22,7 @@ import org.personalcontainers.core.status.Fact;
 /**
  * Measures the disks, the memory and the hardware. It writes nothing, because a disk can be full.
  */
-public final class MachineProbe implements Supplier<Fact<MachineHealth>> {
+public final class MachineProbe implements Supplier<Optional<Fact<MachineHealth>>> {
   /** After this time the caller gets the previous result, and the measurement continues. */
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
@@ -39,9 +38,9 @@ public final class MachineProbe implements Supplier<Fact<MachineHealth>> {
   private final RaspberryPiProbe raspberryPi;
   private final LongSupplier nanoClock;
   private long startedAt;
-  private CompletableFuture<Fact<MachineHealth>> pending =
-      CompletableFuture.completedFuture(Fact.unknown(NodeHealth.NOT_MEASURED_YET));
-  private volatile Fact<MachineHealth> latest = pending.join();
+  private CompletableFuture<Optional<Fact<MachineHealth>>> pending =
+      CompletableFuture.completedFuture(Optional.empty());
+  private volatile Optional<Fact<MachineHealth>> latest = pending.join();
 
   public MachineProbe(
       Path root,
@@ -57,34 +56,38 @@ public final class MachineProbe implements Supplier<Fact<MachineHealth>> {
   }
 
   @Override
-  public Fact<MachineHealth> get() {
+  public Optional<Fact<MachineHealth>> get() {
     return start()
         .copy()
         .completeOnTimeout(latest, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .join();
   }
 
-  private synchronized CompletableFuture<Fact<MachineHealth>> start() {
+  private synchronized CompletableFuture<Optional<Fact<MachineHealth>>> start() {
     if (pending.isDone()) {
       startedAt = nanoClock.getAsLong();
-      pending = CompletableFuture.supplyAsync(this::measure, Thread::startVirtualThread);
+      pending =
+          CompletableFuture.supplyAsync(() -> Optional.of(measure()), Thread::startVirtualThread);
     }
     return nanoClock.getAsLong() - startedAt < MAX_AGE.toNanos()
         ? pending
         : CompletableFuture.completedFuture(
-            Fact.unknown("the measurement hangs, possibly on a disk that does not respond"));
+            Optional.of(
+                Fact.unknown("the measurement hangs, possibly on a disk that does not respond")));
   }
 
   Fact<MachineHealth> measure() {
+    Fact<MachineHealth> result;
     try {
-      latest =
+      result =
           Fact.known(
               new MachineHealth(
                   disks.read(brickRoots.get()), memory(), oomKills.read(), raspberryPi.read()));
     } catch (IOException | RuntimeException e) {
-      latest = Fact.unknown("cannot measure the machine: " + e);
+      result = Fact.unknown("cannot measure the machine: " + e);
     }
-    return latest;
+    latest = Optional.of(result);
+    return result;
   }
 
   private MachineHealth.Memory memory() throws IOException {

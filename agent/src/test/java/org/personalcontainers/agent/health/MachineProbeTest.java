@@ -204,9 +204,9 @@ class MachineProbeTest {
     MachineHealth previous = measure();
     journalPermits.drainPermits();
     writeOomKills(1);
-    assertEquals(Optional.of(previous), probe.get().ifKnown());
+    assertEquals(Optional.of(previous), probe.get().orElseThrow().ifKnown());
     advance(Duration.ofMinutes(1));
-    assertEquals(Optional.empty(), probe.get().ifKnown());
+    assertEquals(Optional.empty(), probe.get().orElseThrow().ifKnown());
     journalPermits.release();
   }
 

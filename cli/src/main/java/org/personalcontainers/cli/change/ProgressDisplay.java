@@ -26,14 +26,33 @@ public final class ProgressDisplay {
   private final PrintStream stream;
   private List<String> shown = List.of();
 
+  /**
+   * The status of a node or a service, or plain text if the name is empty.
+   *
+   * @param width the width of the name column
+   */
+  public record Line(String name, int width, String status) {
+    public Line(String text) {
+      this("", 0, text);
+    }
+
+    public String text() {
+      return name.isEmpty() ? status : name + " ".repeat(width - name.length() + 2) + status;
+    }
+  }
+
   /** With JSON or YAML output, progress goes to standard error. */
   public ProgressDisplay(CliConsole console, OutputFormat format) {
     this.console = console;
     this.stream = format == OutputFormat.TABLE ? console.out() : console.err();
   }
 
-  public void show(List<String> all) {
-    List<String> lines = console.isTerminal() ? fitToHeight(all) : all;
+  public void show(List<String> text) {
+    showLines(text.stream().map(Line::new).toList());
+  }
+
+  public void showLines(List<Line> all) {
+    List<String> lines = fitToHeight(all);
     if (console.isTerminal()) {
       redraw(lines);
     } else {
@@ -46,31 +65,30 @@ public final class ProgressDisplay {
   }
 
   /** Lines that scroll off the screen cannot be redrawn and would pile up. */
-  private List<String> fitToHeight(List<String> lines) {
-    if (lines.size() <= ALWAYS_FITS) {
+  private List<String> fitToHeight(List<Line> all) {
+    List<String> lines = all.stream().map(Line::text).toList();
+    if (!console.isTerminal() || lines.size() <= ALWAYS_FITS) {
       return lines;
     }
     int height = console.environment().terminalHeight().orElse(Integer.MAX_VALUE) - 1;
-    return lines.size() <= height ? lines : lastLines(height, collapse(lines));
+    return lines.size() <= height ? lines : lastLines(height, collapse(all));
   }
 
-  /** Merges lines that differ only in their leading name. */
-  private static List<String> collapse(List<String> lines) {
-    Map<String, List<String>> byStatus = new LinkedHashMap<>();
-    for (String line : lines) {
-      String status = line.replaceFirst("^\\S+ {2,}", "");
-      byStatus.computeIfAbsent(status, _ -> new ArrayList<>()).add(line);
+  /** Merges named lines that have the same status. */
+  private static List<String> collapse(List<Line> lines) {
+    Map<Object, List<Line>> groups = new LinkedHashMap<>();
+    for (Line line : lines) {
+      Object key = line.name().isEmpty() ? new Object() : line.status();
+      groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(line);
     }
-    return byStatus.entrySet().stream()
-        .map(group -> summarize(group.getKey(), group.getValue()))
-        .toList();
+    return groups.values().stream().map(ProgressDisplay::summarize).toList();
   }
 
-  private static String summarize(String status, List<String> lines) {
-    String first = lines.getFirst();
+  private static String summarize(List<Line> lines) {
+    Line first = lines.getFirst();
     return lines.size() == 1
-        ? first
-        : first.replaceFirst(" .*", "") + " and " + (lines.size() - 1) + " more: " + status;
+        ? first.text()
+        : first.name() + " and " + (lines.size() - 1) + " more: " + first.status();
   }
 
   /** Keeps the last lines, because the final one is the overall status. */

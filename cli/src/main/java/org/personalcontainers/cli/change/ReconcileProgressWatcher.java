@@ -114,7 +114,7 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
       }
       current = status.revision() >= revision;
       if (current && shouldShow(status, updated)) {
-        progress.show(
+        progress.showLines(
             console.isTerminal() ? StatusTables.lines(status) : StatusTables.logLines(status));
       } else if (!current && !updated) {
         progress.show(List.of("Waiting for all nodes to report their status to the leader..."));

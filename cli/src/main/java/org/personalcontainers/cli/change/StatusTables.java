@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.cli.change.ProgressDisplay.Line;
 import org.personalcontainers.cli.output.FindingLines;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.StateLabels;
@@ -205,24 +206,9 @@ public final class StatusTables {
         && status.nodes().stream().allMatch(node -> node.activities().isEmpty());
   }
 
-  /** Like {@link #nodes}, with each node's version of Docker Engine. */
   public static TextTable nodesWithEngine(List<ClusterStatus.Node> nodes) {
-    List<List<String>> rows = nodeRows(nodes);
-    for (int i = 0; i < rows.size(); i++) {
-      List<String> row = new ArrayList<>(rows.get(i));
-      row.add(row.size() - 1, i == 0 ? "ENGINE" : nodes.get(i - 1).engineVersion().orElse("-"));
-      rows.set(i, row);
-    }
-    return new TextTable(rows);
-  }
-
-  public static TextTable nodes(List<ClusterStatus.Node> nodes) {
-    return new TextTable(nodeRows(nodes));
-  }
-
-  private static List<List<String>> nodeRows(List<ClusterStatus.Node> nodes) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NODE", "ADDRESS", "ROLE", "AVAILABILITY", "STATUS"));
+    rows.add(List.of("NODE", "ADDRESS", "ROLE", "AVAILABILITY", "ENGINE", "STATUS"));
     for (ClusterStatus.Node node : nodes) {
       rows.add(
           List.of(
@@ -230,9 +216,10 @@ public final class StatusTables {
               node.address().map(Object::toString).orElse("-"),
               node.role().map(StatusTables::lowerCase).orElse("-"),
               node.availability().map(StatusTables::lowerCase).orElse("-"),
+              node.engineVersion().orElse("-"),
               state(node)));
     }
-    return rows;
+    return new TextTable(rows);
   }
 
   private static String lowerCase(Enum<?> constant) {
@@ -270,7 +257,7 @@ public final class StatusTables {
    * Returns the lines for a terminal: one per node, one per blocking manager and one for the
    * cluster.
    */
-  static List<String> lines(ClusterStatus status) {
+  static List<Line> lines(ClusterStatus status) {
     return lines(status, node -> List.of(activity(status, node)));
   }
 
@@ -278,28 +265,27 @@ public final class StatusTables {
    * Returns the lines for a log: one per step, one per problem and one for the cluster. Each is
    * printed once.
    */
-  static List<String> logLines(ClusterStatus status) {
+  static List<Line> logLines(ClusterStatus status) {
     return lines(status, node -> logLines(status, node));
   }
 
-  private static List<String> lines(
+  private static List<Line> lines(
       ClusterStatus status, Function<ClusterStatus.Node, List<String>> ofNode) {
-    List<String> lines = new ArrayList<>();
+    List<Line> lines = new ArrayList<>();
     int width =
         status.nodes().stream().mapToInt(node -> node.name().value().length()).max().orElse(0);
     for (ClusterStatus.Node node : status.nodes()) {
       String name = node.name().value();
-      ofNode
-          .apply(node)
-          .forEach(line -> lines.add(name + " ".repeat(width - name.length() + 2) + line));
+      ofNode.apply(node).forEach(line -> lines.add(new Line(name, width, line)));
     }
-    blockingManagers(status).forEach(lines::add);
+    blockingManagers(status).map(Line::new).forEach(lines::add);
     for (OperationList.Item item : status.runningOperations()) {
       lines.add(
-          "operation %s (%s): %s"
-              .formatted(item.id(), item.description(), onOneLine(item.phase())));
+          new Line(
+              "operation %s (%s): %s"
+                  .formatted(item.id(), item.description(), onOneLine(item.phase()))));
     }
-    lines.add(status.cluster() + ": " + describeState(status));
+    lines.add(new Line(status.cluster() + ": " + describeState(status)));
     return lines;
   }
 

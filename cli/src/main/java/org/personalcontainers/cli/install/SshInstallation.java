@@ -18,13 +18,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.change.ProgressDisplay;
+import org.personalcontainers.cli.change.ProgressDisplay.Line;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
-import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.doctor.UfwRules;
@@ -39,7 +39,6 @@ final class SshInstallation implements AutoCloseable {
   private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration JOIN_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int MAX_CONTACTS = 3;
-  private static final String WRITE_JOIN_FILE = "write join.yml";
 
   private final Settings settings;
   private final CliConsole console;
@@ -74,6 +73,8 @@ final class SshInstallation implements AutoCloseable {
     final List<String> changes = new ArrayList<>();
     Optional<InstallHost.Facts> checked = Optional.empty();
     Optional<CliException> error = Optional.empty();
+    boolean getsJoinFile;
+    boolean answered;
     volatile String status = "Checking";
 
     Target(String label) {
@@ -326,8 +327,9 @@ final class SshInstallation implements AutoCloseable {
     active().forEach(target -> target.attempt(_ -> requireNoOtherCluster(target, cluster)));
     for (Target target : active()) {
       target.changes.addAll(target.facts().changes());
-      if (needsJoinFile.test(target)) {
-        target.changes.add(WRITE_JOIN_FILE);
+      target.getsJoinFile = needsJoinFile.test(target);
+      if (target.getsJoinFile) {
+        target.changes.add("write join.yml");
       }
       String planned =
           settings.dryRun() ? "Would " + String.join(", ", target.changes) : "Starting";
@@ -372,12 +374,13 @@ final class SshInstallation implements AutoCloseable {
       LockSupport.parkNanos(JOIN_POLL_INTERVAL.toNanos());
       boolean timedOut = System.nanoTime() > deadline;
       waiting.forEach(target -> target.attempt(_ -> checkAdmission(target, cluster, timedOut)));
-      waiting.removeIf(target -> !target.status.equals("Joining"));
+      waiting.removeIf(target -> target.answered || target.error.isPresent());
     }
   }
 
   private void checkAdmission(Target target, ExistingCluster cluster, boolean timedOut) {
     if (target.host.hasJoined()) {
+      target.answered = true;
       target.show("Joined; no admission is needed");
       return;
     }
@@ -385,7 +388,8 @@ final class SshInstallation implements AutoCloseable {
     NodeList.Cause cause = pending.map(NodeList.PendingNode::cause).orElse(null);
     boolean keyIsInvalid = cause == JOIN_KEY_EXPIRED || cause == JOIN_KEY_EXHAUSTED;
     // A request with the previous key stays in the list for a while.
-    if (pending.isPresent() && !(keyIsInvalid && target.changes.contains(WRITE_JOIN_FILE))) {
+    if (pending.isPresent() && !(keyIsInvalid && target.getsJoinFile)) {
+      target.answered = true;
       target.show("Pending: " + pending.get().reason());
       if (keyIsInvalid || cause == NODE_KEY_REVOKED) {
         nextCommands.add(cluster.command("pcctl node admit " + target.facts().name()));
@@ -477,9 +481,9 @@ final class SshInstallation implements AutoCloseable {
   }
 
   private synchronized void showProgress() {
-    display.show(
-        new TextTable(targets.stream().map(target -> List.of(target.label, target.status)).toList())
-            .lines());
+    int width = targets.stream().mapToInt(target -> target.label.length()).max().orElse(0);
+    display.showLines(
+        targets.stream().map(target -> new Line(target.label, width, target.status)).toList());
   }
 
   private void print(String line) {

@@ -45,7 +45,8 @@ final class OperationText {
   }
 
   static String status(OperationList.Item item) {
-    return item.state() == Operation.State.RUNNING && !item.phase().equals("running")
+    return item.state() == Operation.State.RUNNING
+            && (item.progress().isPresent() || !item.waiting().isEmpty())
         ? "Running: " + item.phase()
         : StateLabels.ofConstant(item.state().name());
   }

@@ -109,7 +109,7 @@ public final class StackProgressWatcher {
         if (remaining.isEmpty() && isConfirmed()) {
           return ExitCode.SUCCESS;
         }
-        remaining.ifPresent(stack -> progress.show(StackTables.progressLines(stack, true)));
+        remaining.ifPresent(stack -> progress.showLines(StackTables.progressLines(stack, true)));
       } while (nanoTime.getAsLong() < deadline);
       console.error("the stack has not stopped yet\n" + resumeHint(name));
       return ExitCode.PARTLY_DONE;
@@ -165,7 +165,7 @@ public final class StackProgressWatcher {
       checkNotReplaced(stack, content);
       sawPending |= status(stack) == HealthGate.Status.PENDING;
       if (updated || console.isTerminal()) {
-        progress.show(StackTables.progressLines(stack, showsNote(stack)));
+        progress.showLines(StackTables.progressLines(stack, showsNote(stack)));
       }
       if (stack.state() != state) {
         state = stack.state();

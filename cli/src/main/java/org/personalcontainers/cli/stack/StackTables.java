@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.cli.change.ProgressDisplay.Line;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
-import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.Severity;
@@ -36,10 +36,7 @@ public final class StackTables {
 
   /** Returns whether the stack was created with pcctl app deploy. */
   public static boolean isApp(StackList.Stack stack) {
-    return stack
-        .source()
-        .filter(source -> source.file().startsWith(AppComposeFile.FILE_PREFIX))
-        .isPresent();
+    return stack.source().filter(StackList.Source::app).isPresent();
   }
 
   /** A stack whose services have all completed, or are all scaled to 0, has no containers. */
@@ -142,18 +139,22 @@ public final class StackTables {
   }
 
   /** Returns one progress line per service. */
-  static List<String> progressLines(StackList.Stack stack, boolean withNote) {
-    List<String> lines = new ArrayList<>();
+  static List<Line> progressLines(StackList.Stack stack, boolean withNote) {
+    List<Line> lines = new ArrayList<>();
     for (StackList.Service service : stack.services()) {
       boolean hasReplicas = service.desired() > 0 || service.running() > 0;
       String count = hasReplicas ? "  " + service.running() + "/" + service.desired() : "";
       String note = service.note().isEmpty() ? "" : "  " + service.note();
       boolean removing = stack.state() == StackList.State.REMOVING;
+      String name = service.name().value();
       lines.add(
-          service.name() + "  " + label(removing ? stack.state() : service.state()) + count + note);
+          new Line(
+              name,
+              name.length(),
+              label(removing ? stack.state() : service.state()) + count + note));
     }
     if (withNote && !stack.note().isEmpty()) {
-      lines.add(stack.note());
+      lines.add(new Line(stack.note()));
     }
     return lines;
   }

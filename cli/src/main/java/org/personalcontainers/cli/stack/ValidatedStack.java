@@ -73,7 +73,8 @@ record ValidatedStack(
         values.byName(),
         files,
         Optional.of(binds),
-        Optional.of(DeployStackRequest.Compression.GZIP));
+        Optional.of(DeployStackRequest.Compression.GZIP),
+        Optional.empty());
   }
 
   private static void checkSize(String form, long bytes, int limit) {

@@ -83,9 +83,10 @@ final class StatusTablesTest {
   void listsManagerOnlyWhenItBlocksCluster() {
     ClusterStatus blocked = status(ClusterStatus.State.BLOCKED);
     String problem = blocked.health().findings().getFirst().message();
-    assertEquals(List.of("pi1  Ready", problem), StatusTables.lines(blocked).subList(0, 2));
-    assertEquals(problem, StatusTables.logLines(blocked).getFirst());
-    assertFalse(StatusTables.lines(status(ClusterStatus.State.RECONCILING)).contains(problem));
+    assertEquals(List.of("pi1  Ready", problem), text(StatusTables.lines(blocked)).subList(0, 2));
+    assertEquals(problem, text(StatusTables.logLines(blocked)).getFirst());
+    assertFalse(
+        text(StatusTables.lines(status(ClusterStatus.State.RECONCILING))).contains(problem));
   }
 
   @Test
@@ -101,7 +102,7 @@ final class StatusTablesTest {
     ClusterStatus status =
         status(ClusterStatus.State.CONVERGED)
             .withHealth(HealthReport.of(Instant.EPOCH, List.of(heal)), List.of());
-    assertTrue(StatusTables.lines(status).getLast().contains("do not power off"));
+    assertTrue(text(StatusTables.lines(status)).getLast().contains("do not power off"));
   }
 
   /** The last running step can be slow even though nothing is waiting. */
@@ -112,5 +113,9 @@ final class StatusTablesTest {
     assertEquals(
         List.of(List.of("NODE", "STEP"), List.of("pi1", "install Docker (1m10s)")),
         StatusTables.remaining(reconciling).getFirst().rows());
+  }
+
+  private static List<String> text(List<ProgressDisplay.Line> lines) {
+    return lines.stream().map(ProgressDisplay.Line::text).toList();
   }
 }

@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.VariableName;
@@ -17,6 +18,7 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param files the local files that it references, in base64
  * @param binds what the client has at each bind mount source that is not an absolute path
  * @param compression applied to the content of each file before base64
+ * @param app true if the text describes an app, which pcctl app update can change
  */
 public record DeployStackRequest(
     String file,
@@ -24,7 +26,8 @@ public record DeployStackRequest(
     SortedMap<VariableName, VariableValue> values,
     SortedMap<LocalFilePath, String> files,
     Optional<SortedMap<BindSourcePath, BindSource>> binds,
-    Optional<Compression> compression) {
+    Optional<Compression> compression,
+    Optional<Boolean> app) {
   /** The limit for all files of a stack before compression. */
   public static final int MAX_FILE_BYTES = 8 * 1024 * 1024;
 
@@ -50,7 +53,17 @@ public record DeployStackRequest(
       String text,
       SortedMap<VariableName, VariableValue> values,
       SortedMap<LocalFilePath, String> files) {
-    this(file, text, values, files, Optional.empty(), Optional.empty());
+    this(file, text, values, files, Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** For a text without local files. */
+  public DeployStackRequest(
+      String file, String text, SortedMap<VariableName, VariableValue> values, boolean app) {
+    this(file, text, values, new TreeMap<>(), Optional.empty(), Optional.empty(), Optional.of(app));
+  }
+
+  public boolean isApp() {
+    return app.orElse(false);
   }
 
   public enum Compression {

@@ -105,8 +105,8 @@ public record StackList(
     }
   }
 
-  /** Who deployed the stack, when, and from which file. */
-  public record Source(ContentHash content, String file, Instant at, String by) {}
+  /** Who deployed the stack, when, from which file, and whether it is an app. */
+  public record Source(ContentHash content, String file, boolean app, Instant at, String by) {}
 
   public record Service(
       ServiceName name, String image, int running, int desired, State state, String note) {}

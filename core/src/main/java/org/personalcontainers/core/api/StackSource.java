@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.StackName;
  * The source of a stack's latest deployment.
  *
  * @param file the name of the compose file in error messages; empty if the stack is unmanaged
+ * @param app whether the stack is an app
  * @param text the compose file as the user wrote it
  * @param settings the values of its variables, which do not depend on where it is deployed from
  * @param overrides the replicas and images that were changed on the cluster and differ from {@code
@@ -23,6 +24,7 @@ import org.personalcontainers.core.spec.StackName;
  */
 public record StackSource(
     String file,
+    boolean app,
     String text,
     SortedMap<VariableName, VariableValue> settings,
     SortedMap<ServiceName, ServiceOverride> overrides) {
@@ -39,8 +41,8 @@ public record StackSource(
 
   /** Returns the app with its scale and updated image, or empty if the stack is not an app. */
   public Optional<AppSpec> app(StackName name) {
-    return file.startsWith(AppComposeFile.FILE_PREFIX)
-        ? AppComposeFile.parse(name, text).map(app -> app.with(overrides))
+    return app
+        ? AppComposeFile.parse(name, text).map(spec -> spec.with(overrides))
         : Optional.empty();
   }
 

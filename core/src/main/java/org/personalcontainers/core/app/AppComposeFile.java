@@ -27,9 +27,6 @@ public final class AppComposeFile {
   /** The name of an app's only service. */
   public static final String SERVICE = "app";
 
-  /** Marks the file name of a stack that was generated from an app. */
-  public static final String FILE_PREFIX = "app ";
-
   /**
    * With start-first updates, swarm counts the old containers when it places the new ones and
    * spreads them unevenly. With several replicas, stopping one first causes no downtime.
@@ -40,7 +37,7 @@ public final class AppComposeFile {
 
   /** Returns the file name under which the app is deployed. */
   public static String fileName(AppSpec app) {
-    return FILE_PREFIX + app.image();
+    return "app " + app.image();
   }
 
   /** Returns the app that a generated file describes, or empty if the file describes no app. */

@@ -9,25 +9,14 @@ import org.personalcontainers.core.status.Fact;
  *
  * @param time the node's clock when it responded
  * @param version the agent's version
+ * @param machine empty until the first measurement after the agent's start has ended
+ * @param storage empty until its first measurement has ended
  * @param manager empty if the node runs no manager, or if it did not respond in time
  */
 public record NodeHealth(
     Instant time,
     String version,
-    Fact<MachineHealth> machine,
+    Optional<Fact<MachineHealth>> machine,
     Fact<NetworkHealth> network,
-    Fact<StorageHealth> storage,
-    Optional<ManagerHealth> manager) {
-  /** The reason why a part is unknown just after the agent has started. It is not a problem. */
-  public static final String NOT_MEASURED_YET = "not measured yet";
-
-  /** Creates the report of a node without a manager. */
-  public NodeHealth(
-      Instant time,
-      String version,
-      Fact<MachineHealth> machine,
-      Fact<NetworkHealth> network,
-      Fact<StorageHealth> storage) {
-    this(time, version, machine, network, storage, Optional.empty());
-  }
-}
+    Optional<Fact<StorageHealth>> storage,
+    Optional<ManagerHealth> manager) {}

@@ -27,7 +27,7 @@ final class HistoryListener implements ReconcileListener {
   }
 
   @Override
-  public void onLeadershipEnded(String reason) {
+  public void onLeadershipEnded(String reason, boolean awaitsBootstrap) {
     history.log(() -> node.name() + " stops reconciling: " + reason);
   }
 

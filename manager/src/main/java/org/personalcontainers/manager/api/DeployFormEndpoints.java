@@ -22,7 +22,6 @@ import org.personalcontainers.manager.workload.deploy.AppDeployment;
 import org.personalcontainers.manager.workload.deploy.CatalogueStack;
 import org.personalcontainers.manager.workload.deploy.FormValues;
 import org.personalcontainers.manager.workload.deploy.PreparedDeployment;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 
 /** Endpoints that deploy an app, a built-in stack or compose text without local files. */
 record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
@@ -62,7 +61,14 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
 
   private DeployStackResult deploy(ApiRequest request, PreparedDeployment prepared)
       throws InterruptedException {
-    DeployStackResult result = stacks.deploy(request, prepared.request(), prepared.edit());
+    return deploy(request, prepared, false);
+  }
+
+  private DeployStackResult deploy(
+      ApiRequest request, PreparedDeployment prepared, boolean setsEmail)
+      throws InterruptedException {
+    DeployStackResult result =
+        stacks.deploy(request, prepared.request(), prepared.edit(), setsEmail);
     return (prepared.resetsApp() ? result.withAppReset() : result)
         .withNotices(
             Stream.concat(prepared.notices().stream(), result.notices().stream()).toList());
@@ -78,13 +84,10 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
     }
     request.caller().require(UserRole.ADMIN, "setting the email address");
     SpecUpdater.SpecUpdate update = withEmail(form.email().get(), "stack deploy " + name);
-    DeployStackResult result = deploy(request, prepared);
+    DeployStackResult result = deploy(request, prepared, true);
     new SpecUpdater(context)
         .applySpec(update, request, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
-    return result.withNotices(
-        result.notices().stream()
-            .filter(notice -> !notice.contains(StackUpdater.NO_EMAIL))
-            .toList());
+    return result;
   }
 
   private SpecUpdater.SpecUpdate withEmail(String text, String reason) {

@@ -71,7 +71,7 @@ record StackEndpoints(
         ApiRoute.of(ApiEndpoints.RESTART_STACK, this::restart),
         ApiRoute.of(
             ApiEndpoints.DEPLOY_STACK,
-            (apiRequest, request) -> deploy(apiRequest, request, Optional.empty())),
+            (apiRequest, request) -> deploy(apiRequest, request, Optional.empty(), false)),
         ApiRoute.of(
             ApiEndpoints.UPLOAD_BIND_SOURCE,
             (apiRequest, piece) ->
@@ -162,7 +162,10 @@ record StackEndpoints(
   }
 
   DeployStackResult deploy(
-      ApiRequest apiRequest, DeployStackRequest request, Optional<StackEdit> edit)
+      ApiRequest apiRequest,
+      DeployStackRequest request,
+      Optional<StackEdit> edit,
+      boolean setsEmail)
       throws InterruptedException {
     StackName name = apiRequest.path(ApiParameters.STACK);
     new StackOwnership(context, name).claim(apiRequest, uploads);
@@ -170,7 +173,11 @@ record StackEndpoints(
     DeployStackResult change =
         uploads.checkExisting(
             updater.deploy(
-                request, edit, new ImageExistenceCheck(context, name)::validate, apiRequest));
+                request,
+                edit,
+                setsEmail,
+                new ImageExistenceCheck(context, name)::validate,
+                apiRequest));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     updateTracing(apiRequest);
     return change;

@@ -189,9 +189,10 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     return new NodeHealth(
         now,
         BuildVersion.NUMBER,
-        Fact.unknown(NodeHealth.NOT_MEASURED_YET),
-        Fact.unknown(NodeHealth.NOT_MEASURED_YET),
-        Fact.unknown(NodeHealth.NOT_MEASURED_YET));
+        Optional.empty(),
+        Fact.unknown("not measured yet"),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns the ingress that the health monitor sends its probes to. */

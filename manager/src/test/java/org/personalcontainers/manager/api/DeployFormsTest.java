@@ -166,9 +166,21 @@ class DeployFormsTest {
     String edited = source.text().replace("nginx:1", "nginx:2");
     assertFalse(deploy(compose("wiki", edited, 1)).notices().toString().contains("app update"));
     assertEquals("app nginx:2", source("wiki").file());
+    assertTrue(source("wiki").app());
     assertTrue(stacks.storedRevisions("wiki").getFirst().contains("canary"));
     String extended = edited.replace("    deploy:", "    user: www\n    deploy:");
     assertTrue(deploy(compose("wiki", extended, 2)).notices().toString().contains("app update"));
+  }
+
+  @Test
+  void fileNameDoesNotMakeStackAnApp() throws InterruptedException {
+    deploy(
+        call(ApiEndpoints.DEPLOY_STACK, "shop")
+            .withBody(
+                new DeployStackRequest("app v2.yml", PLAIN, new TreeMap<>(), new TreeMap<>())));
+    deploy(compose("shop", PLAIN.replace(":1", ":2"), 1));
+    assertEquals("app v2.yml", source("shop").file());
+    assertFalse(source("shop").app());
   }
 
   @Test
@@ -360,7 +372,13 @@ class DeployFormsTest {
     return call(ApiEndpoints.DEPLOY_STACK, "shop")
         .withBody(
             new DeployStackRequest(
-                "shop.yml", text, values.byName(), files, Optional.of(binds), Optional.empty()));
+                "shop.yml",
+                text,
+                values.byName(),
+                files,
+                Optional.of(binds),
+                Optional.empty(),
+                Optional.empty()));
   }
 
   @Test

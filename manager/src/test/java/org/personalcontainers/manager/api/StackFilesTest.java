@@ -67,7 +67,8 @@ class StackFilesTest {
                 new TreeMap<>(),
                 files,
                 Optional.empty(),
-                Optional.of(DeployStackRequest.Compression.GZIP)))
+                Optional.of(DeployStackRequest.Compression.GZIP),
+                Optional.empty()))
         .with(ApiParameters.STACK, SHOP);
   }
 

@@ -205,7 +205,7 @@ final class ReconcilerRuntimeTest implements ReconcileListener {
   public void onLeadershipStarted(long term) {}
 
   @Override
-  public void onLeadershipEnded(String reason) {}
+  public void onLeadershipEnded(String reason, boolean awaitsBootstrap) {}
 
   @Override
   public void onObserved(NodeName node, Duration duration) {}

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Brick;
@@ -24,7 +23,7 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
 
 /** Probes this node's bricks in the background, because a failing disk can hang. Thread-safe. */
-public final class StorageHealthProbe implements Supplier<Fact<StorageHealth>> {
+public final class StorageHealthProbe implements Supplier<Optional<Fact<StorageHealth>>> {
   private static final Duration WAIT = Duration.ofMillis(300);
 
   /** How long the previous result is used while a probe is still running. */
@@ -40,9 +39,9 @@ public final class StorageHealthProbe implements Supplier<Fact<StorageHealth>> {
   private List<GlusterVolume> volumes = List.of();
   private Optional<PeerId> self = Optional.empty();
 
-  private CompletableFuture<Fact<StorageHealth>> running =
-      CompletableFuture.completedFuture(Fact.unknown(NodeHealth.NOT_MEASURED_YET));
-  private Fact<StorageHealth> previous = running.join();
+  private CompletableFuture<Optional<Fact<StorageHealth>>> running =
+      CompletableFuture.completedFuture(Optional.empty());
+  private Optional<Fact<StorageHealth>> previous = running.join();
   private long startedAt;
 
   /**
@@ -63,13 +62,14 @@ public final class StorageHealthProbe implements Supplier<Fact<StorageHealth>> {
   }
 
   @Override
-  public synchronized Fact<StorageHealth> get() {
+  public synchronized Optional<Fact<StorageHealth>> get() {
     if (running.isDone()) {
       previous = running.join();
       startedAt = System.nanoTime();
       running =
           CompletableFuture.supplyAsync(this::probe, Thread::startVirtualThread)
-              .exceptionally(error -> Fact.unknown("cannot check the bricks: " + error));
+              .exceptionally(error -> Fact.unknown("cannot check the bricks: " + error))
+              .thenApply(Optional::of);
       return running
           .copy()
           .completeOnTimeout(previous, WAIT.toMillis(), TimeUnit.MILLISECONDS)
@@ -77,7 +77,7 @@ public final class StorageHealthProbe implements Supplier<Fact<StorageHealth>> {
     }
     return System.nanoTime() - startedAt < MAX_AGE.toNanos()
         ? previous
-        : Fact.unknown("a brick disk does not respond");
+        : Optional.of(Fact.unknown("a brick disk does not respond"));
   }
 
   private Fact<StorageHealth> probe() {

@@ -13,6 +13,7 @@ import org.personalcontainers.core.health.StorageRecoveryAssessment;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.control.agents.NodeSurvey;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.NameListFormatter;
@@ -33,7 +34,7 @@ record RecoveryLosses(
               observations.put(node, survey.observation());
               survey
                   .health()
-                  .flatMap(known -> known.storage().ifKnown())
+                  .flatMap(known -> known.storage().flatMap(Fact::ifKnown))
                   .ifPresent(storage -> health.put(node, storage));
             });
     return StorageRecoveryAssessment.of(

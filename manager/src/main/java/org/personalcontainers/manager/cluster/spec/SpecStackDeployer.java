@@ -222,7 +222,7 @@ public record SpecStackDeployer(
       StackRevision last, SpecStackSettings specSettings) {
     SortedMap<VariableName, VariableValue> values = new TreeMap<>(last.values().byName());
     values.keySet().removeAll(specSettings.values().byName().keySet());
-    return new DeployStackRequest(last.file(), last.text(), values, Collections.emptySortedMap());
+    return new DeployStackRequest(last.file(), last.text(), values, last.app());
   }
 
   /** Empty if a stack of that name was deployed outside of pcctl. */

@@ -181,7 +181,7 @@ final class LeaderLoop {
   private void takeOver(Optional<ClusterState> state) {
     Optional<Fence> supersededBy = state.flatMap(ClusterState::supersededBy);
     if (state.isEmpty()) {
-      stopAndRestart(ReconcileListener.NOT_BOOTSTRAPPED, RestartDelay.UNTIL_BOOTSTRAP);
+      stopAndRestart("this manager has no stored cluster state", RestartDelay.UNTIL_BOOTSTRAP);
     } else if (supersededBy.isPresent()) {
       stopSuperseded(supersededBy.get());
     } else if (higherFence.filter(lease.fence()::isSupersededBy).isPresent()) {

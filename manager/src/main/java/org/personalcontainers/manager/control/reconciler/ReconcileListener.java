@@ -14,13 +14,10 @@ import org.personalcontainers.core.step.StepResult;
  * block.
  */
 public interface ReconcileListener {
-  /** The reason for which the leader stops until the bootstrap's first commit. */
-  String NOT_BOOTSTRAPPED = "this manager has no stored cluster state";
-
   void onLeadershipStarted(long term);
 
-  /** Called when this manager stops reconciling. */
-  void onLeadershipEnded(String reason);
+  /** Called when this manager stops reconciling, also to wait for the bootstrap's first commit. */
+  void onLeadershipEnded(String reason, boolean awaitsBootstrap);
 
   /** Called when a node has returned its observation, with the time it took. */
   void onObserved(NodeName node, Duration duration);

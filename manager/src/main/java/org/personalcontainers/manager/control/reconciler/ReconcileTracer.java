@@ -59,9 +59,9 @@ public final class ReconcileTracer implements ReconcileListener, Stopwatch {
   }
 
   @Override
-  public synchronized void onLeadershipEnded(String reason) {
+  public synchronized void onLeadershipEnded(String reason, boolean awaitsBootstrap) {
     dispatchTimes.clear();
-    next.onLeadershipEnded(reason);
+    next.onLeadershipEnded(reason, awaitsBootstrap);
   }
 
   @Override

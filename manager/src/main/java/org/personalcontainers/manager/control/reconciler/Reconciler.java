@@ -79,7 +79,7 @@ public final class Reconciler {
     leaderLoop.ifPresent(
         loop -> {
           loop.stop(reason);
-          onStopped(reason);
+          onStopped(reason, false);
         });
   }
 
@@ -139,11 +139,11 @@ public final class Reconciler {
     loop.start();
   }
 
-  private void onStopped(String reason) {
+  private void onStopped(String reason, boolean awaitsBootstrap) {
     leaderLoop.ifPresent(loop -> higherFence = loop.higherFence());
     leaderLoop = Optional.empty();
     generation++;
-    dependencies.listener().onLeadershipEnded(reason);
+    dependencies.listener().onLeadershipEnded(reason, awaitsBootstrap);
   }
 
   /**
@@ -151,7 +151,7 @@ public final class Reconciler {
    * then.
    */
   private void scheduleRestart(String reason, RestartDelay delay) {
-    onStopped(reason);
+    onStopped(reason, delay == RestartDelay.UNTIL_BOOTSTRAP);
     restartDelay = delay;
     long expectedGeneration = generation;
     dependencies.clock().schedule(delayMillis(delay), () -> resume(expectedGeneration));

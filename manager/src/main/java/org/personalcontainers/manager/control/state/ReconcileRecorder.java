@@ -143,9 +143,9 @@ public final class ReconcileRecorder implements ReconcileListener {
   }
 
   @Override
-  public void onLeadershipEnded(String reason) {
+  public void onLeadershipEnded(String reason, boolean awaitsBootstrap) {
     reset();
-    leadership.onStopped(reason);
+    leadership.onStopped(reason, awaitsBootstrap);
     publish(Optional.empty());
   }
 

@@ -14,6 +14,7 @@ import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.monitoring.status.LeaderProblems;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.StoredDocument;
@@ -59,7 +60,7 @@ record HealthInput(
   }
 
   Optional<MachineHealth> machine(NodeName node) {
-    return health(node).flatMap(health -> health.machine().ifKnown());
+    return health(node).flatMap(health -> health.machine().flatMap(Fact::ifKnown));
   }
 
   /** Returns the report of the node's manager, if both it and the agent responded. */

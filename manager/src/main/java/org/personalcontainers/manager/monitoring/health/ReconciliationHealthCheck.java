@@ -14,7 +14,6 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
@@ -273,9 +272,8 @@ final class ReconciliationHealthCheck implements HealthCheck {
   }
 
   private static void addUnknownPart(
-      NodeName node, String part, Fact<?> fact, FindingCollector findings) {
-    if (fact instanceof Fact.Unknown<?>(String reason)
-        && !reason.equals(NodeHealth.NOT_MEASURED_YET)
+      NodeName node, String part, Optional<? extends Fact<?>> fact, FindingCollector findings) {
+    if (fact.orElse(null) instanceof Fact.Unknown<?>(String reason)
         && !findings.explainsOutageOf(node)) {
       findings.add(
           FindingCode.HEALTH_UNKNOWN,

@@ -118,7 +118,10 @@ record VolumeState(
   }
 
   Optional<StorageHealth.BrickHealth> health(BrickLocation brick) {
-    return input.health(brick.node()).flatMap(health -> health.storage().ifKnown()).stream()
+    return input
+        .health(brick.node())
+        .flatMap(health -> health.storage().flatMap(Fact::ifKnown))
+        .stream()
         .flatMap(storage -> storage.bricks().stream())
         .filter(health -> health.volume().equals(name()) && health.path().equals(brick.path()))
         .findFirst();

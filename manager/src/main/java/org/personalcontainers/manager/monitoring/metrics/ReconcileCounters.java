@@ -94,8 +94,8 @@ public final class ReconcileCounters implements ReconcileListener {
   }
 
   @Override
-  public void onLeadershipEnded(String reason) {
-    next.onLeadershipEnded(reason);
+  public void onLeadershipEnded(String reason, boolean awaitsBootstrap) {
+    next.onLeadershipEnded(reason, awaitsBootstrap);
   }
 
   @Override

@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.manager.control.reconciler.ReconcileListener;
 
 /**
  * Records events when this manager starts and stops reconciling. With a slow disk or an unwritable
@@ -56,8 +55,8 @@ public final class LeadershipEvents {
     }
   }
 
-  public void onStopped(String reason) {
-    awaitingBootstrap = reason.equals(ReconcileListener.NOT_BOOTSTRAPPED);
+  public void onStopped(String reason, boolean awaitsBootstrap) {
+    awaitingBootstrap = awaitsBootstrap;
     if (awaitingBootstrap) {
       return;
     }

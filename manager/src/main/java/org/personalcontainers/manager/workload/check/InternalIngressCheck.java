@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
@@ -40,7 +39,7 @@ public record InternalIngressCheck(IngressSpec ingress) {
     SortedSet<CertificateDomain> names = TraefikHostNames.internalNames(file);
     if (!names.isEmpty() && ingress.internal().isEmpty()) {
       String problem = unreachable(names.first().value());
-      if (revision.file().startsWith(AppComposeFile.FILE_PREFIX)) {
+      if (revision.app()) {
         throw ApiException.unprocessable(problem, REMEDY);
       }
       return List.of(problem + "; " + REMEDY);

@@ -3,7 +3,6 @@ package org.personalcontainers.manager.workload.deploy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.DeployStackRequest;
@@ -137,7 +136,7 @@ public record AppDeployment(ApiContext context, StackName name, AppChange change
             AppComposeFile.fileName(app),
             AppComposeFile.render(app),
             app.environment().secretValues(change.variables()).byName(),
-            new TreeMap<>());
+            true);
     return new PreparedDeployment(request, Optional.of(edit), notices);
   }
 

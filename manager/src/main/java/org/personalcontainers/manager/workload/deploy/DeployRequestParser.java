@@ -220,7 +220,8 @@ public record DeployRequestParser(
                 values,
                 request.files(),
                 request.binds(),
-                request.compression()),
+                request.compression(),
+                request.app()),
             spec,
             attribution,
             edit);
@@ -327,6 +328,7 @@ public record DeployRequestParser(
                   attribution.at(),
                   attribution.by(),
                   request.file(),
+                  request.isApp(),
                   request.text(),
                   StackFileRepository.detach(name, binds.withConfigs(stack), largeFiles),
                   services,

@@ -56,8 +56,9 @@ public record PreparedDeployment(
         FormValues.parse(form.values(), ComposeYaml.settings(form.text(), stored), stored);
     String file = edit.base().map(StackRevision::file).orElse(NEW_FILE);
     List<String> notices = new ArrayList<>();
-    if (file.startsWith(AppComposeFile.FILE_PREFIX)) {
-      Optional<AppSpec> app = AppComposeFile.parse(name, form.text());
+    Optional<AppSpec> app = Optional.empty();
+    if (edit.base().filter(StackRevision::app).isPresent()) {
+      app = AppComposeFile.parse(name, form.text());
       file = app.map(AppComposeFile::fileName).orElse(NEW_FILE);
       if (app.isEmpty()) {
         notices.add("the stack is no longer an app, so pcctl app update cannot change it");
@@ -71,7 +72,7 @@ public record PreparedDeployment(
     }
     return new PreparedDeployment(
         new DeployStackRequest(
-            file, form.text(), VariableValues.merge(given, stored).byName(), new TreeMap<>()),
+            file, form.text(), VariableValues.merge(given, stored).byName(), app.isPresent()),
         Optional.of(edit),
         notices);
   }

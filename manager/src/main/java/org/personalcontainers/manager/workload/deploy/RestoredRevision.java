@@ -3,7 +3,6 @@ package org.personalcontainers.manager.workload.deploy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.spec.StackName;
@@ -41,7 +40,7 @@ record RestoredRevision(
     }
     DeployStackRequest request =
         new DeployStackRequest(
-            stored.file(), stored.text(), stored.values().byName(), new TreeMap<>());
+            stored.file(), stored.text(), stored.values().byName(), stored.app());
     try {
       DeployRequestParser.Parsed parsed =
           new DeployRequestParser(

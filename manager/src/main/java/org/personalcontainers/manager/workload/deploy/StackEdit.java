@@ -85,7 +85,8 @@ public record StackEdit(
             request.values(),
             resolved.files(),
             Optional.of(binds),
-            Optional.empty()),
+            Optional.empty(),
+            request.app()),
         resolved.file());
   }
 

@@ -160,6 +160,7 @@ public record StackHistoryView(ApiContext context, StackName name) {
             SpecStackSettings.defaults(context.state().spec(), name));
     return new StackSource(
         revision.map(StackRevision::file).orElse(""),
+        revision.filter(StackRevision::app).isPresent(),
         revision.map(StackRevision::text).orElse(""),
         settings.byName(),
         revision.map(StackRevision::overrides).orElseGet(Collections::emptySortedMap));

@@ -15,7 +15,6 @@ import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.UserRole;
-import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -59,8 +58,6 @@ import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /** Deploys, rolls back and removes one stack. */
 public record StackUpdater(ApiContext context, StackName name, StackStateLookup lookup) {
-  public static final String NO_EMAIL = "ingress.email is not set in cluster.yml";
-
   public StackUpdater(ApiContext context, StackName name) {
     this(context, name, new StackStateLookup(context, name));
   }
@@ -68,11 +65,13 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   /**
    * Deploys a compose file.
    *
+   * @param setsEmail whether the caller sets ingress.email after the deployment
    * @param check can refuse the new revision by throwing an {@link ApiException}
    */
   public DeployStackResult deploy(
       DeployStackRequest request,
       Optional<StackEdit> edit,
+      boolean setsEmail,
       Consumer<StackRevision> check,
       RequestContext apiRequest)
       throws InterruptedException {
@@ -84,7 +83,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     List<String> warnings = new ArrayList<>(parsed.warnings());
     warnings.addAll(
         new ExternalResourceCheck(context).validate(request.file(), parsed.externals()));
-    warnings.addAll(missingEmailWarnings(parsed.hostNames()));
+    warnings.addAll(setsEmail ? List.of() : missingEmailWarnings(parsed.hostNames()));
     warnings.addAll(missingIngressWarnings(parsed.hostNames()));
     warnings.addAll(
         new InternalIngressCheck(context.state().spec().ingress())
@@ -101,7 +100,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =
         effectiveRevision()
-            .filter(_ -> !request.file().startsWith(AppComposeFile.FILE_PREFIX))
+            .filter(_ -> !request.isApp())
             .map(running -> running.updatedImagesFor(parsed.revision()))
             .orElseGet(TreeMap::new);
     updated.forEach(
@@ -132,9 +131,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         : List.of(
             "no certificate is ordered for "
                 + names.first()
-                + " because "
-                + NO_EMAIL
-                + "; to set it, run: pcctl cluster edit");
+                + " because ingress.email is not set in cluster.yml; to set it, run: pcctl cluster edit");
   }
 
   /** Only a warning, because the operator may run a different reverse proxy. */

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ContentHash;
@@ -61,7 +60,7 @@ record HealthCriteria(
     // If the user has just scaled a service to 0, other services are expected to be unhealthy.
     boolean stopsService = changed.stream().anyMatch(service -> hasNoReplicas(file, service));
     List<IngressCheck> checks =
-        IngressCheck.of(file, revision.file().startsWith(AppComposeFile.FILE_PREFIX)).stream()
+        IngressCheck.of(file, revision.app()).stream()
             .filter(check -> !stopsService && !hasNoReplicas(file, check.service()))
             .toList();
     // A service that runs once gets "failure_action: continue" by default.

@@ -41,6 +41,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  * newer manager may render the file differently, which must not restart services.
  *
  * @param number counts from 1 for each stack
+ * @param app whether the stack is an app
  * @param text the compose file as it was written
  * @param services the content hash of each service
  * @param secrets the cluster secrets that are resolved on reading; empty if it uses none
@@ -59,6 +60,7 @@ public record StackRevision(
     Instant at,
     String by,
     String file,
+    @StoredDefault("false") boolean app,
     String text,
     RenderedStack stack,
     SortedMap<ServiceName, ContentHash> services,
@@ -91,6 +93,7 @@ public record StackRevision(
       Instant at,
       String actor,
       String file,
+      boolean app,
       String text,
       RenderedStack stack,
       SortedMap<ServiceName, ContentHash> services,
@@ -102,6 +105,7 @@ public record StackRevision(
         at,
         actor,
         file,
+        app,
         text,
         stack,
         services,
@@ -159,6 +163,7 @@ public record StackRevision(
         at,
         by,
         file,
+        app,
         text,
         new RenderedStack(plain ? original() : result.compose(), stack.configs(), stack.secrets()),
         result.services(),
@@ -196,22 +201,14 @@ public record StackRevision(
 
   /** Returns a copy with a new number, at the end of the rollback order. */
   public StackRevision successor(int nextNumber, Attribution attribution, String newCause) {
-    return new StackRevision(
+    return copy(
         nextNumber,
         attribution.at(),
         attribution.by(),
-        file,
-        text,
-        stack,
-        services,
-        secrets,
-        variables,
-        specSettings,
         Optional.empty(),
         Optional.empty(),
         newCause,
-        CauseKind.OTHER,
-        overridden);
+        CauseKind.OTHER);
   }
 
   /** Compares the file and the images. Scaling and restarting do not change the version. */
@@ -328,22 +325,7 @@ public record StackRevision(
 
   /** Returns a copy with a new number and the given position in the rollback order. */
   public StackRevision redeployed(int nextNumber, int position, Instant now, String actor) {
-    return new StackRevision(
-        nextNumber,
-        now,
-        actor,
-        file,
-        text,
-        stack,
-        services,
-        secrets,
-        variables,
-        specSettings,
-        Optional.of(position),
-        Optional.empty(),
-        cause,
-        causeKind,
-        overridden);
+    return copy(nextNumber, now, actor, Optional.of(position), Optional.empty(), cause, causeKind);
   }
 
   public StackRevision withCause(String newCause) {
@@ -351,41 +333,39 @@ public record StackRevision(
   }
 
   public StackRevision withCause(CauseKind kind, String newCause) {
-    return new StackRevision(
-        number,
-        at,
-        by,
-        file,
-        text,
-        stack,
-        services,
-        secrets,
-        variables,
-        specSettings,
-        rollbackPosition,
-        rollbackReason,
-        newCause,
-        kind,
-        overridden);
+    return copy(number, at, by, rollbackPosition, rollbackReason, newCause, kind);
   }
 
   /** Returns a copy that records why the leader rolled this revision back. */
   public StackRevision rolledBack(String reason) {
+    return copy(number, at, by, rollbackPosition, Optional.of(reason), cause, causeKind);
+  }
+
+  /** Returns the same content with another place in the history. */
+  private StackRevision copy(
+      int newNumber,
+      Instant newAt,
+      String actor,
+      Optional<Integer> position,
+      Optional<String> reason,
+      String newCause,
+      CauseKind kind) {
     return new StackRevision(
-        number,
-        at,
-        by,
+        newNumber,
+        newAt,
+        actor,
         file,
+        app,
         text,
         stack,
         services,
         secrets,
         variables,
         specSettings,
-        rollbackPosition,
-        Optional.of(reason),
-        cause,
-        causeKind,
+        position,
+        reason,
+        newCause,
+        kind,
         overridden);
   }
 

@@ -397,6 +397,7 @@ public record StackView(
   }
 
   private static StackList.Source source(StackRevision revision, ContentHash content) {
-    return new StackList.Source(content, revision.file(), revision.at(), revision.by());
+    return new StackList.Source(
+        content, revision.file(), revision.app(), revision.at(), revision.by());
   }
 }

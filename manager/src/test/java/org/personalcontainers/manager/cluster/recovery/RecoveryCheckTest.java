@@ -36,12 +36,7 @@ class RecoveryCheckTest {
   private static NodeSurvey running(Optional<ManagerHealth> manager) {
     NodeHealth health =
         new NodeHealth(
-            Instant.EPOCH,
-            "1",
-            Fact.unknown("test"),
-            Fact.unknown("test"),
-            Fact.unknown("test"),
-            manager);
+            Instant.EPOCH, "1", Optional.empty(), Fact.unknown("test"), Optional.empty(), manager);
     return new NodeSurvey(true, false, Optional.empty(), Optional.of(health), UNOBSERVED);
   }
 

@@ -61,7 +61,7 @@ final class ReconcileTracerTest {
   @Test
   void ignoresResultFromEarlierTerm() {
     tracer.onDispatched(new Fence(1, 1, 1), STEP);
-    tracer.onLeadershipEnded("leadership lost");
+    tracer.onLeadershipEnded("leadership lost", false);
     tracer.onStepResult(STEP, new StepResult.Done());
     assertEquals(List.of(), describe(tracer.trace()));
   }

@@ -128,7 +128,7 @@ final class ReconcilerFixture implements StateStore, AgentGateway, ReconcileList
   }
 
   @Override
-  public void onLeadershipEnded(String reason) {
+  public void onLeadershipEnded(String reason, boolean awaitsBootstrap) {
     events.add("stopped: " + reason);
   }
 

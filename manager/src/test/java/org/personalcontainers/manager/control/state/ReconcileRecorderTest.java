@@ -23,7 +23,6 @@ import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.api.ApiFixture;
-import org.personalcontainers.manager.control.reconciler.ReconcileListener;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.store.events.EventLog;
 
@@ -75,7 +74,7 @@ class ReconcileRecorderTest {
   @Test
   void bootstrapRecordsNoWarning() {
     recorder.onLeadershipStarted(1);
-    recorder.onLeadershipEnded(ReconcileListener.NOT_BOOTSTRAPPED);
+    recorder.onLeadershipEnded("no state", true);
     recorder.onLeadershipStarted(1);
     recorder.onDispatched(FENCE, STEP);
     assertEquals(List.of("became leader in term 1"), events());
@@ -147,7 +146,7 @@ class ReconcileRecorderTest {
     recorder.onStepResult(STEP, retry);
     recorder.onPlanned(pass(List.of(STEP), 60_000));
     assertEquals(Map.of(STEP, retry), recorder.delayed());
-    recorder.onLeadershipEnded("leadership lost");
+    recorder.onLeadershipEnded("leadership lost", false);
     assertEquals(Map.of(), recorder.delayed());
   }
 
@@ -196,7 +195,7 @@ class ReconcileRecorderTest {
     eventLog.recordLocal(EventType.DISK_ROLLBACK, "something else");
     for (int attempt = 0; attempt < 600; attempt++) {
       recorder.onLeadershipStarted(7);
-      recorder.onLeadershipEnded(attempt % 2 == 0 ? "too slow" : "far too slow");
+      recorder.onLeadershipEnded(attempt % 2 == 0 ? "too slow" : "far too slow", false);
     }
     String started = "became leader in term 7";
     String stopped = "stopped reconciling: ";
@@ -205,7 +204,7 @@ class ReconcileRecorderTest {
         events());
     recorder.onLeadershipStarted(7);
     recorder.onDispatched(FENCE, STEP);
-    recorder.onLeadershipEnded("too slow");
+    recorder.onLeadershipEnded("too slow", false);
     assertEquals(List.of(started, stopped + "too slow"), events().subList(4, 6));
   }
 

@@ -76,7 +76,7 @@ class StalledLeaderTest {
 
   private void failLeaderLoop(String reason) {
     recorder.onLeadershipStarted(store.role().term());
-    recorder.onLeadershipEnded(reason);
+    recorder.onLeadershipEnded(reason, false);
   }
 
   private ClusterStatus status(ManagerPeers peers) {

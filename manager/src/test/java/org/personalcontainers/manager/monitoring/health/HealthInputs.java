@@ -56,9 +56,10 @@ final class HealthInputs {
             new NodeHealth(
                 NOW,
                 "1.0.0",
-                Fact.unknown(NodeHealth.NOT_MEASURED_YET),
-                Fact.unknown(NodeHealth.NOT_MEASURED_YET),
-                Fact.unknown(NodeHealth.NOT_MEASURED_YET)));
+                Optional.empty(),
+                Fact.unknown("not measured yet"),
+                Optional.empty(),
+                Optional.empty()));
         setLastRaftResponse(node, Duration.ZERO);
       } else {
         setLastRaftResponse(node, Duration.ofMinutes(1));
@@ -139,7 +140,12 @@ final class HealthInputs {
     return report(
         node,
         new NodeHealth(
-            old.time(), old.version(), Fact.known(machine), old.network(), old.storage()));
+            old.time(),
+            old.version(),
+            Optional.of(Fact.known(machine)),
+            old.network(),
+            old.storage(),
+            Optional.empty()));
   }
 
   HealthInputs network(NodeName node, NetworkHealth network) {
@@ -147,7 +153,12 @@ final class HealthInputs {
     return report(
         node,
         new NodeHealth(
-            old.time(), old.version(), old.machine(), Fact.known(network), old.storage()));
+            old.time(),
+            old.version(),
+            old.machine(),
+            Fact.known(network),
+            old.storage(),
+            Optional.empty()));
   }
 
   HealthInputs storage(NodeName node, StorageHealth storage) {
@@ -155,7 +166,12 @@ final class HealthInputs {
     return report(
         node,
         new NodeHealth(
-            old.time(), old.version(), old.machine(), old.network(), Fact.known(storage)));
+            old.time(),
+            old.version(),
+            old.machine(),
+            old.network(),
+            Optional.of(Fact.known(storage)),
+            Optional.empty()));
   }
 
   HealthInputs manager(NodeName node, ManagerHealth manager) {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.HealthReport;
@@ -61,7 +62,8 @@ class HealthMonitorTest {
         nodeHealth.version(),
         nodeHealth.machine(),
         nodeHealth.network(),
-        nodeHealth.storage());
+        nodeHealth.storage(),
+        Optional.empty());
   }
 
   /** A reconcile pass. */

@@ -81,7 +81,8 @@ class MachineHealthChecksTest {
             old.version(),
             old.machine(),
             old.network(),
-            old.storage()));
+            old.storage(),
+            Optional.empty()));
   }
 
   private void setHost(

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterStatus;
@@ -125,11 +126,17 @@ class ReconciliationHealthCheckTest {
             old.version(),
             old.machine(),
             old.network(),
-            Fact.unknown("a brick disk does not respond")));
+            Optional.of(Fact.unknown("a brick disk does not respond")),
+            Optional.empty()));
     inputs.report(
         PI3,
         new NodeHealth(
-            old.time(), old.version(), Fact.unknown("it hangs"), old.network(), old.storage()));
+            old.time(),
+            old.version(),
+            Optional.of(Fact.unknown("it hangs")),
+            old.network(),
+            old.storage(),
+            Optional.empty()));
 
     assertEquals(List.of("HEALTH_UNKNOWN node/pi2", "HEALTH_UNKNOWN node/pi3"), inputs.summary());
     assertWording(inputs.findings().getFirst().message());

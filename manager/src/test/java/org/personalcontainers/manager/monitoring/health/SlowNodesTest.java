@@ -55,7 +55,12 @@ class SlowNodesTest {
       throw new IOException("no response");
     }
     return new NodeHealth(
-        now, health.version(), health.machine(), health.network(), health.storage());
+        now,
+        health.version(),
+        health.machine(),
+        health.network(),
+        health.storage(),
+        Optional.empty());
   }
 
   @BeforeEach

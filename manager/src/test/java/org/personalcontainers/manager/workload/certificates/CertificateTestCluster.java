@@ -155,6 +155,7 @@ final class CertificateTestCluster {
             now,
             "me",
             "web.yml",
+            false,
             compose,
             stack,
             new TreeMap<>(),
