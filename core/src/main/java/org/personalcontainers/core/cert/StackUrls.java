@@ -28,7 +28,7 @@ public final class StackUrls {
   }
 
   /** Returns the path prefix if there is exactly one. */
-  public static String path(SortedMap<String, String> labels) {
+  private static String path(SortedMap<String, String> labels) {
     List<String> paths =
         labels.values().stream()
             .flatMap(label -> PATH.matcher(label).results())

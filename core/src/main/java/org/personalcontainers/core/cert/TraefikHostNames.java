@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -19,6 +20,9 @@ public final class TraefikHostNames {
   private static final Pattern TLS_DOMAIN =
       Pattern.compile("traefik\\.http\\.routers\\.([^.]+)\\.tls\\.domains\\[\\d+]\\.(main|sans)");
   private static final Pattern HOST = Pattern.compile("(?<![A-Za-z!])Host\\(([^()]*)\\)");
+  private static final Pattern PREFIX = Pattern.compile("(?<!!)PathPrefix\\([`\"]([^`\"]*)");
+  private static final Pattern OTHER_MATCHER =
+      Pattern.compile("\\b(?!Host\\(|PathPrefix\\()\\w+\\(");
   private static final Pattern QUOTED = Pattern.compile("[`\"]([^`\"]+)[`\"]");
   private static final String HTTP_ENTRY_POINT = "web";
 
@@ -49,6 +53,26 @@ public final class TraefikHostNames {
 
   public static SortedSet<CertificateDomain> internalNames(SortedMap<String, String> labels) {
     return of(labels, InternalIngress.ENTRY_POINT::equals);
+  }
+
+  /**
+   * Returns a path for each host name, such that an HTTPS request for it reaches this service. It
+   * skips the rules that depend on more than host names and path prefixes.
+   */
+  public static SortedMap<CertificateDomain, String> routedPaths(SortedMap<String, String> labels) {
+    SortedMap<CertificateDomain, String> paths = new TreeMap<>();
+    labels.forEach(
+        (label, rule) -> {
+          if (!OTHER_MATCHER.matcher(rule).find()) {
+            Matcher prefix = PREFIX.matcher(rule);
+            String path = prefix.find() ? prefix.group(1) : "/";
+            of(RULE.matcher(label), labels, TraefikHostNames::isOverHttps, hosts(rule))
+                .forEach(
+                    host -> paths.merge(host, path, (a, b) -> a.length() <= b.length() ? a : b));
+          }
+        });
+    paths.keySet().retainAll(of(labels));
+    return paths;
   }
 
   /** Returns no names if Traefik is not enabled for the service. */

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.personalcontainers.core.cert.CertificateDomain;
-import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ContentHash;
@@ -75,20 +74,17 @@ sealed interface ProbeTarget {
               SortedMap<String, String> labels = service.metadata().deployLabels();
               Optional<String> healthPath =
                   IngressCheck.of(name, labels).flatMap(IngressCheck::healthPath);
-              String prefix = StackUrls.path(labels);
-              String path = healthPath.orElse(prefix.isEmpty() ? "/" : prefix);
               Set<CertificateDomain> internal = TraefikHostNames.internalNames(labels);
-              TraefikHostNames.of(labels).stream()
-                  .filter(host -> !host.isWildcard())
+              TraefikHostNames.routedPaths(labels)
                   .forEach(
-                      host ->
+                      (host, path) ->
                           targets.add(
                               new Route(
                                   stack,
                                   content,
                                   name,
                                   host.value(),
-                                  path,
+                                  healthPath.orElse(path),
                                   healthPath.isPresent(),
                                   internal.contains(host))));
             });

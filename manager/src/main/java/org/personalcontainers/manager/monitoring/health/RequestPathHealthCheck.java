@@ -45,7 +45,7 @@ final class RequestPathHealthCheck implements HealthCheck {
                       route.host(),
                       route.path(),
                       failure.status() == HttpProbe.NO_RESPONSE
-                          ? "does not respond"
+                          ? "does not respond within 5 seconds"
                           : "returns " + failure.status(),
                       failure.node()),
               ("Check that its container listens on the port that the route names. To see its logs, run: pcctl stack logs %s %s\n"

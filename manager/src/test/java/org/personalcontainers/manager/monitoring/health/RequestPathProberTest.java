@@ -11,11 +11,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
@@ -63,7 +65,11 @@ class RequestPathProberTest {
   }
 
   private void deployShop(int version) throws InterruptedException {
-    assertEquals(200, api.deploy("shop", SHOP.formatted(version), Map.of()).status());
+    deployShop(SHOP.formatted(version));
+  }
+
+  private void deployShop(String text) throws InterruptedException {
+    assertEquals(200, api.deploy("shop", text, Map.of()).status());
     for (int second = 0; second < 6; second++) {
       gate.runPass(Duration.ofSeconds(second));
     }
@@ -89,6 +95,28 @@ class RequestPathProberTest {
     after(116);
 
     assertEquals(Collections.nCopies(2, "shop.example.org/api"), ingress.requests);
+  }
+
+  /** Any other request would reach the service that has the rest of the host name. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          && !PathPrefix(`/api`)"; shop.example.org/
+          && (PathPrefix(`/api`) || PathPrefix(`/ws`))"; shop.example.org/api
+          && Path(`/hook`)";
+          && PathPrefix(`/api`)", traefik.http.routers.shop.tls.domains[0].main: example.org; shop.example.org/api
+          && PathPrefix(`/api`)", traefik.http.routers.b.rule: "Host(`b.example.org`)"; b.example.org/ shop.example.org/api
+          """)
+  void requestsOnlyWhatTheRulesOfTheServiceMatch(String labels, String expected) throws Exception {
+    deployShop(
+        SHOP.formatted(2).replace("&& PathPrefix(`/api`)\"", labels.replace(", ", "\n        ")));
+    ingress.requests.clear();
+
+    after(4);
+
+    assertEquals(Objects.toString(expected, ""), String.join(" ", ingress.requests));
   }
 
   @Test
