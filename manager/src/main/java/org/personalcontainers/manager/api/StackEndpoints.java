@@ -24,13 +24,14 @@ import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
-import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.cluster.spec.SpecStackDeployer;
 import org.personalcontainers.manager.control.preview.PlanView;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.workload.deploy.ServiceOverrider;
@@ -111,7 +112,7 @@ record StackEndpoints(
   private StackList stacks(ClusterSnapshot snapshot) {
     List<StackList.Stack> all =
         StackView.of(context, snapshot).all().stream()
-            .map(stack -> withWaitReason(stack, snapshot.plan()))
+            .map(stack -> withWaitReason(stack, snapshot))
             .toList();
     List<StackList.ImageUpdate> updates = ImageUpdateRecord.list(context.cluster().documents());
     String hash = ContentHash.of((all + "" + updates).getBytes(StandardCharsets.UTF_8)).value();
@@ -122,13 +123,14 @@ record StackEndpoints(
    * Adds the plan's reason to a stack that is starting. Reasons that need the operator are omitted,
    * because the operator may have acted since the plan was computed.
    */
-  private static StackList.Stack withWaitReason(StackList.Stack stack, Plan plan) {
+  private static StackList.Stack withWaitReason(StackList.Stack stack, ClusterSnapshot snapshot) {
     Optional<String> reason =
-        PlanView.waits(plan).stream()
+        PlanView.waits(snapshot.plan()).stream()
             .filter(wait -> wait.subject().equals(PlanSubject.Kind.STACK.named(stack.name())))
             .filter(wait -> TRANSIENT_KINDS.contains(wait.kind()))
             .map(PlanResponse.Wait::text)
-            .findFirst();
+            .findFirst()
+            .or(() -> delayingNodes(snapshot).filter(_ -> stack.note().isEmpty()));
     return stack.state() == StackList.State.STARTING && reason.isPresent()
         ? new StackList.Stack(
             stack.name(),
@@ -140,6 +142,21 @@ record StackEndpoints(
             stack.health(),
             stack.startPeriodSeconds())
         : stack;
+  }
+
+  /** The leader waits for such a node in each pass, and swarm can still assign tasks to it. */
+  private static Optional<String> delayingNodes(ClusterSnapshot snapshot) {
+    List<NodeName> nodes =
+        snapshot.input().spec().nodes().keySet().stream()
+            .filter(
+                node ->
+                    snapshot.slow().containsKey(node) || snapshot.input().status(node).isEmpty())
+            .toList();
+    return nodes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "slow or unreachable nodes can delay the deployment: "
+                + NameListFormatter.format(nodes));
   }
 
   private StackPasswordList passwords(ApiRequest apiRequest) {
