@@ -373,6 +373,7 @@ record PackageDependencies(String root) {
                   "manager.store",
                   "manager.store.events",
                   "manager.workload.deploy",
+                  "manager.workload.ownership",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.ownership",

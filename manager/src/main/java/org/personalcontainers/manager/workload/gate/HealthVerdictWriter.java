@@ -18,6 +18,7 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.VolumePins;
@@ -86,6 +87,9 @@ record HealthVerdictWriter(ApiContext context, StackName name, DesiredStack.Runn
             .fallback()
             .flatMap(number -> repository.find(name, number))
             .orElseThrow(HealthVerdictWriter::notStored);
+    // A secret that the fallback names can have another owner by now.
+    StackAuthorizer.asOwner(name, state, repository, context.planningInput(state))
+        .checkRevision(name, fallback);
     StackUpdater updater = new StackUpdater(context, name);
     HealthGate.Rollback rollback =
         new HealthGate.Rollback(deployment.content(), failed.number(), fallback.number(), problems);

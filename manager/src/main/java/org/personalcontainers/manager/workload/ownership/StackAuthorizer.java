@@ -64,7 +64,7 @@ public record StackAuthorizer(
     return of(request.caller(), state, StackRepository.of(context), context.planningInput(state));
   }
 
-  /** New cluster variables can change what an owner's file says, so it gets no admin's rights. */
+  /** For a change that the cluster makes by itself, which gives an owner no admin's rights. */
   public static StackAuthorizer asOwner(
       StackName name, ClusterState state, StackRepository stacks, PlanningInput input) {
     Caller owner =
@@ -129,6 +129,16 @@ public record StackAuthorizer(
       throw ApiException.forbidden(
           "secret \"%s\" was set by another user, or is used outside your stacks".formatted(secret),
           "choose another name, or ask an admin to do this");
+    }
+  }
+
+  /** A deployer can create and mount a secret under a name that an admin is likely to choose. */
+  public void checkNotDisclosed(SecretName secret, List<StackName> usedBy) {
+    if (isAdmin() && secretOwner(secret).isPresent() && !usedBy.isEmpty()) {
+      throw ApiException.conflict(
+          "secret \"%s\" belongs to %s, who could read your value in these stacks: %s"
+              .formatted(secret, describe(secretOwner(secret)), NameListFormatter.format(usedBy)),
+          "choose another name; or, to give them the value, run: pcctl secret rotate " + secret);
     }
   }
 

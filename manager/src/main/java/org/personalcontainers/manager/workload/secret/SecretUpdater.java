@@ -50,7 +50,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     context.lastPass();
     Optional<SecretRepository.StoredSecret> stored = repository().find(name);
     checkPrecondition(stored, precondition);
-    authorize(apiRequest);
+    authorizeSet(precondition, apiRequest);
     SecretRecord record = newRecord(validate(request), stored, apiRequest);
     if (hasSameValue(stored, record)) {
       return new SetSecretResult(name, Outcome.UNCHANGED, List.of(), List.of());
@@ -65,7 +65,12 @@ public record SecretUpdater(ApiContext context, SecretName name) {
         .keySet()
         .forEach(stack -> new StackStateLookup(context, stack).checkObserved());
     SetSecretChange change = new SetSecretChange(stored, record, preview);
-    context.changeReadingStore(change);
+    context.changeReadingStore(
+        state -> {
+          // A stack can have started to use the secret since the first check.
+          authorizeSet(precondition, apiRequest);
+          return change.apply(state);
+        });
     return change.rollout.toResponse(Outcome.CHANGED);
   }
 
@@ -99,9 +104,18 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
   }
 
-  private void authorize(RequestContext apiRequest) {
-    StackAuthorizer.of(context, apiRequest)
-        .checkSecretChange(name, SecretUsage.of(context, context.state()).of(name).names());
+  private void authorizeSet(Precondition precondition, RequestContext apiRequest) {
+    List<StackName> usedBy = authorize(apiRequest);
+    if (precondition != Precondition.MUST_EXIST) {
+      StackAuthorizer.of(context, apiRequest).checkNotDisclosed(name, usedBy);
+    }
+  }
+
+  /** Returns the stacks that use the secret. */
+  private List<StackName> authorize(RequestContext apiRequest) {
+    List<StackName> usedBy = SecretUsage.of(context, context.state()).of(name).names();
+    StackAuthorizer.of(context, apiRequest).checkSecretChange(name, usedBy);
+    return usedBy;
   }
 
   private SecretRepository repository() {

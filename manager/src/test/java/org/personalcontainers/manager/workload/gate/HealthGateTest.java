@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackList.State;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
@@ -26,6 +28,8 @@ import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
 import org.personalcontainers.core.compose.HealthGate.Status;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
@@ -36,6 +40,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.api.UserApiFixture;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.workload.gate.HealthGateController.Timing;
@@ -185,6 +190,41 @@ class HealthGateTest {
     assertEquals(1, events(EventType.STACK_AUTO_ROLLED_BACK).size());
     assertEquals(
         List.of(3), repository().rolledBack(SHOP).stream().map(StackRevision::number).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rollsBackDeployersStackOnlyWithTheirOwnSecret(boolean isReplaced) throws Exception {
+    fixture.actAs(fixture.users().add("dora", UserRole.DEPLOYER));
+    fixture.storeSecret("db", "own");
+    deploy(FILE.formatted(1, 1) + "    secrets: [db]\nsecrets: {db: {external: true}}\n");
+    advance(6);
+    respond(503);
+    deploy(2);
+    if (isReplaced) {
+      assertEquals(204, fixture.removeSecret("db").status());
+      fixture.actAs(UserApiFixture.ROOT);
+      fixture.storeSecret("db", "admin");
+    }
+
+    advance(33);
+
+    assertGate(isReplaced ? Status.FAILED : Status.PENDING, isReplaced ? 2 : 1);
+  }
+
+  @Test
+  void startingStackNamesNodeThatDoesNotRespond() throws InterruptedException {
+    deploy(1);
+    fixture.observeService("shop", "web", status -> status.running(0));
+    fixture
+        .cluster()
+        .observe(new NodeName("pi3"), new Observation.Unreachable("timed out", Duration.ZERO));
+
+    byte[] body = fixture.call("GET", "/v1/stacks", new byte[0]).body();
+
+    StackList.Stack shop = JsonCodec.of(StackList.class).read(body).stacks().getLast();
+    assertEquals(State.STARTING, shop.state());
+    assertTrue(shop.note().contains("pi3"), shop.toString());
   }
 
   /** The first responses can come from the previous containers. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.UploadResult;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.image.RegistryRequest;
@@ -311,6 +312,19 @@ class DeployerStacksTest {
     assertEquals(403, deploy(stacks.users().limitedToken(dora, "shop"), "shop", PLAIN + SECRET));
     assertEquals(403, stacks.setSecret("db", "two").status());
     assertDeploys(dora, "shop", PLAIN + SECRET);
+  }
+
+  /** A deployer can create a secret under the name that an admin will choose. */
+  @Test
+  void adminsValueReachesDeployersStackOnlyByRotation() throws InterruptedException {
+    stacks.actAs(dora);
+    stacks.storeSecret("db", "bait");
+    assertDeploys(dora, "shop", PLAIN + SECRET);
+
+    stacks.actAs(ROOT);
+    assertEquals(409, stacks.setSecret("db", "admin").status());
+    byte[] body = JsonCodec.of(SetSecretRequest.class).write(new SetSecretRequest("bmV3"));
+    assertEquals(200, stacks.call("POST", "/v1/secrets/db/rotation", body).status());
   }
 
   @Test
