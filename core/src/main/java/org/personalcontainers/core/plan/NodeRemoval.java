@@ -15,6 +15,12 @@ import org.personalcontainers.core.spec.VolumeSpec;
 
 /** The effect that the removal of a node has on the spec. */
 public record NodeRemoval(ClusterSpec spec, Ledger ledger, NodeName node) {
+  /** Returns the end of a remedy that suggests a replacement. */
+  public static String replaceCommand(NodeName node) {
+    return "pcctl node replace %s --with NODE (it first lists the data that exists only on %1$s)"
+        .formatted(node);
+  }
+
   /** Returns the spec without the node. It is invalid if a replicated volume needs the node. */
   public ClusterSpec remainingSpec() {
     ClusterSpec reduced = spec.withoutNodes(Set.of(node));

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -79,8 +80,8 @@ final class PeeringPlanner {
   private static Reason removed(NodeName node) {
     return new Reason.NeedsOperator(
         node + " was removed, but a volume still has a brick on it",
-        "join another machine with the host name %s, or run: pcctl node replace %s --with NODE"
-            .formatted(node, node));
+        "join another machine with the host name %s, or run: %s"
+            .formatted(node, NodeRemoval.replaceCommand(node)));
   }
 
   private void planMember(NodeName node, GlusterPool observed) {

@@ -169,7 +169,9 @@ public final class NodeAdmission {
         "node " + name + " already exists with a different key (" + existing.key() + ")";
     String reason =
         state.spec().nodes().containsKey(name)
-            ? conflict + "; if this machine replaces it, run: pcctl node replace " + name
+            ? conflict
+                + "; a new disk lacks the data that only the old one has, which pcctl cluster status lists; if this machine replaces it, run: pcctl node replace "
+                + name
             : conflict
                 + " and is not in cluster.yml; if this machine replaces it, run: pcctl node rm "
                 + name;

@@ -81,7 +81,7 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
     if (volume.isPresent()) {
       throw ApiException.conflict(
           "volume \"" + volume.get() + "\" needs more nodes than would remain",
-          "add another node, and then run: pcctl node replace " + node + " --with NODE");
+          "add another node, and then run: " + NodeRemoval.replaceCommand(node));
     }
     volumeWithBrick().ifPresent(this::checkBrickOffline);
   }
@@ -103,8 +103,8 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
               + ": it is running and has a brick of volume \""
               + volume
               + "\"",
-          "to move its bricks to another node and remove it, run: pcctl node replace %s --with NODE"
-              .formatted(node));
+          "to move its bricks to another node and remove it, run: "
+              + NodeRemoval.replaceCommand(node));
     }
   }
 

@@ -20,6 +20,7 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
+import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IngressSpec;
@@ -117,7 +118,7 @@ class NodeRemovalCheckTest {
         ApiError.of(
             ErrorCode.CONFLICT,
             "volume \"docker\" needs more nodes than would remain",
-            "add another node, and then run: pcctl node replace pi3 --with NODE"),
+            "add another node, and then run: " + NodeRemoval.replaceCommand(new NodeName("pi3"))),
         read(ApiError.class, rejected));
   }
 
