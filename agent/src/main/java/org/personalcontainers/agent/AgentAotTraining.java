@@ -7,10 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.json.AgentProtocol;
@@ -21,6 +19,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.disk.FileTrees;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.ServerLimits;
@@ -52,7 +51,7 @@ public final class AgentAotTraining {
     try {
       train(root);
     } finally {
-      deleteRecursively(root);
+      FileTrees.delete(root);
     }
   }
 
@@ -145,13 +144,5 @@ public final class AgentAotTraining {
 
   private static ServerResponse json(String text) {
     return ServerResponse.json(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static void deleteRecursively(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    }
   }
 }

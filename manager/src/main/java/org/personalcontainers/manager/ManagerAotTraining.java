@@ -7,9 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.json.JsonCodec;
@@ -18,6 +16,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.server.Manager;
 import org.personalcontainers.manager.server.ManagerPaths;
 import org.personalcontainers.manager.server.ManagerPorts;
+import org.personalcontainers.transport.disk.FileTrees;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 
@@ -41,7 +40,7 @@ public final class ManagerAotTraining {
     try {
       run(root, InetAddress.getLoopbackAddress());
     } finally {
-      deleteTree(root);
+      FileTrees.delete(root);
     }
   }
 
@@ -158,14 +157,6 @@ public final class ManagerAotTraining {
     if (response.status() != 200) {
       String text = new String(response.body(), StandardCharsets.UTF_8);
       throw new IOException("the manager returned status " + response.status() + ": " + text);
-    }
-  }
-
-  private static void deleteTree(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
     }
   }
 }

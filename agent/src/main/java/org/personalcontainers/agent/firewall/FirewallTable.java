@@ -30,11 +30,8 @@ public record FirewallTable(List<JsonNode> definitions, SortedSet<IpAddress> nod
   /** Returns empty if a set contains an element that is not a single address. */
   public static Optional<FirewallTable> parse(String json) throws IOException {
     JsonNode objects = JSON.readTree(json).path("nftables");
-    try {
-      return Optional.of(new FirewallTable(parseDefinitions(objects), nodes(objects)));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(
+        () -> new FirewallTable(parseDefinitions(objects), nodes(objects)));
   }
 
   private static List<JsonNode> parseDefinitions(JsonNode objects) {

@@ -136,11 +136,7 @@ public final class BrickDirectories {
 
   /** Returns empty if the directory name is not a valid volume name. */
   static Optional<VolumeName> volume(String directory) {
-    try {
-      return Optional.of(new VolumeName(directory));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new VolumeName(directory));
   }
 
   /** Returns the brick that is or contains the directory. */

@@ -63,11 +63,7 @@ public record SwarmMemberReader(Path docker, MonotonicClock clock, Duration time
 
   /** Removes the port from a manager's address, and the brackets from an IPv6 address. */
   private static Optional<IpAddress> parseAddress(String hostAndPort) {
-    try {
-      return Optional.of(
-          new IpAddress(hostAndPort.replaceFirst("^(?:\\[(.*)]|([0-9.]*)):[0-9]+$", "$1$2")));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(
+        () -> new IpAddress(hostAndPort.replaceFirst("^(?:\\[(.*)]|([0-9.]*)):[0-9]+$", "$1$2")));
   }
 }

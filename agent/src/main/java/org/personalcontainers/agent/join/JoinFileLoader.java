@@ -37,12 +37,6 @@ public record JoinFileLoader(Path systemFile, Path bootFile, FileStorage storage
     this(systemFile, bootFile, FileStorage.local());
   }
 
-  public static JoinFileLoader ofSystem() {
-    return new JoinFileLoader(
-        Path.of("/etc/personal-containers/join.yml"),
-        Path.of("/boot/firmware/personal-containers.yml"));
-  }
-
   /** The result of loading. */
   public sealed interface Result {
     record Valid(JoinFile file) implements Result {}

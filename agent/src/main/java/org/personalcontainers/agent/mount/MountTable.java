@@ -227,10 +227,6 @@ public final class MountTable {
   }
 
   public static Optional<HostPath> parsePath(String text) {
-    try {
-      return Optional.of(new HostPath(text));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new HostPath(text));
   }
 }

@@ -161,11 +161,8 @@ public final class HostsFile {
     if (fields.length != 2) {
       return Optional.empty();
     }
-    try {
-      return Optional.of(new Entry(new NodeName(fields[1]), new IpAddress(fields[0])));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(
+        () -> new Entry(new NodeName(fields[1]), new IpAddress(fields[0])));
   }
 
   private record Entry(NodeName name, IpAddress address) {}

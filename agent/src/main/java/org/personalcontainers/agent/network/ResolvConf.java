@@ -30,12 +30,9 @@ public final class ResolvConf {
   }
 
   private static Optional<SortedSet<IpAddress>> parse(String text) {
-    try {
-      return Optional.of(
-          new TreeSet<>(
-              LINE.matcher(text).results().map(line -> new IpAddress(line.group(1))).toList()));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(
+        () ->
+            new TreeSet<>(
+                LINE.matcher(text).results().map(line -> new IpAddress(line.group(1))).toList()));
   }
 }

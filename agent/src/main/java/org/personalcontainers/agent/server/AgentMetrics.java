@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.personalcontainers.agent.jobs.JobScheduler;
 import org.personalcontainers.agent.status.StatusPoller;
+import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -40,7 +41,7 @@ public final class AgentMetrics implements RequestHandler {
         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
     LazyRegistry(AgentMetrics metrics) {
-      for (StepRecorder.Outcome outcome : StepRecorder.Outcome.values()) {
+      for (StepResult.Outcome outcome : StepResult.Outcome.values()) {
         FunctionCounter.builder(
                 PREFIX + "steps", metrics.recorder, recorder -> recorder.count(outcome))
             .tag("outcome", outcome.label())

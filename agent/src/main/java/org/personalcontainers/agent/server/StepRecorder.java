@@ -2,7 +2,6 @@ package org.personalcontainers.agent.server;
 
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
@@ -10,6 +9,7 @@ import java.util.function.Consumer;
 import org.personalcontainers.agent.jobs.JobScheduler;
 import org.personalcontainers.agent.jobs.LockingJobScheduler;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.step.StepResult.Outcome;
 
 /** Logs the start and end of each step, and counts the outcomes for the metrics. */
 public final class StepRecorder implements LockingJobScheduler.Listener {
@@ -20,18 +20,6 @@ public final class StepRecorder implements LockingJobScheduler.Listener {
     this.log = log;
     for (Outcome outcome : Outcome.values()) {
       counts.put(outcome, new LongAdder());
-    }
-  }
-
-  enum Outcome {
-    DONE,
-    RETRY,
-    STUCK,
-    STALE,
-    UNSUPPORTED;
-
-    String label() {
-      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -51,7 +39,7 @@ public final class StepRecorder implements LockingJobScheduler.Listener {
 
   @Override
   public void finished(JobScheduler.JobRequest request, StepResult result, Duration duration) {
-    Objects.requireNonNull(counts.get(outcome(result))).increment();
+    Objects.requireNonNull(counts.get(result.outcome())).increment();
     log.accept(
         describeStep(request)
             + ": "
@@ -59,16 +47,6 @@ public final class StepRecorder implements LockingJobScheduler.Listener {
             + " ("
             + duration.toMillis()
             + " ms)");
-  }
-
-  private static Outcome outcome(StepResult result) {
-    return switch (result) {
-      case StepResult.Done done -> Outcome.DONE;
-      case StepResult.Retry retry -> Outcome.RETRY;
-      case StepResult.Blocked blocked -> Outcome.STUCK;
-      case StepResult.Stale stale -> Outcome.STALE;
-      case StepResult.Unsupported unsupported -> Outcome.UNSUPPORTED;
-    };
   }
 
   private static String describeResult(StepResult result) {

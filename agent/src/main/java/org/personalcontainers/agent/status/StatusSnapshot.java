@@ -1,11 +1,9 @@
 package org.personalcontainers.agent.status;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
@@ -36,11 +34,6 @@ public record StatusSnapshot(
             .sorted(Comparator.comparing(AgentJob::toString))
             .toList();
     byte[] text = AgentProtocol.write(new Observation.Reachable(status, withoutDurations));
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(text);
-      return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return ContentHash.of(text).value().substring(0, 2 * HASH_BYTES);
   }
 }

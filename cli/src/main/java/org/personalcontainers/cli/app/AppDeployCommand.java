@@ -2,6 +2,7 @@ package org.personalcontainers.cli.app;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
@@ -20,7 +21,7 @@ final class AppDeployCommand implements CliCommand {
   @Override
   public CommandSpec spec() {
     CommandSpec spec =
-        StackChangeFlow.helpPage(
+        SpecChangeFlow.helpPage(
             "pcctl app deploy IMAGE --domain NAME [OPTIONS]",
             List.of(
                 "Generates a compose file from the options and deploys it as a stack; --show prints"

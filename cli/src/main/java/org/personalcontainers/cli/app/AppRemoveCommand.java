@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.app;
 
 import java.util.List;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
@@ -14,7 +15,7 @@ import picocli.CommandLine.ParseResult;
 final class AppRemoveCommand implements CliCommand {
   @Override
   public CommandSpec spec() {
-    return StackChangeFlow.helpPage(
+    return SpecChangeFlow.helpPage(
             "pcctl app rm APP [OPTIONS]",
             List.of("Works like pcctl stack rm. Data on the cluster volume is kept."),
             List.of("pcctl app rm podinfo", "pcctl app rm podinfo --yes"))

@@ -2,6 +2,7 @@ package org.personalcontainers.cli.app;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
@@ -19,7 +20,7 @@ final class AppUpdateCommand implements CliCommand {
   @Override
   public CommandSpec spec() {
     CommandSpec spec =
-        StackChangeFlow.helpPage(
+        SpecChangeFlow.helpPage(
             "pcctl app update APP [IMAGE|:TAG|@DIGEST] [OPTIONS]",
             List.of(
                 "Changes only what you name. All other settings are kept, including secret values."

@@ -37,7 +37,7 @@ public final class SpecChangeFlow {
     this.format = OutputFormat.of(args);
   }
 
-  /** Returns a help page with the options that all spec changes share. */
+  /** Returns a help page with the options that all changes of the spec or a stack share. */
   public static CommandSpec helpPage(
       String synopsis, List<String> description, List<String> examples) {
     return HelpPage.of(synopsis, description, examples)

@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.transport.disk.FileTrees;
 
 /**
  * Stores contexts under {@code ~/.config/pcctl}. Each context is a directory with the manager URLs,
@@ -129,18 +129,9 @@ public final class ContextStore {
       if (current().filter(context::equals).isPresent()) {
         Files.delete(configDirectory.resolve(CURRENT));
       }
-      delete(context.directory());
+      FileTrees.delete(context.directory());
     } catch (IOException e) {
       throw CliException.failed("cannot delete " + context.directory() + ": " + e.getMessage());
-    }
-  }
-
-  /** Deletes the directory recursively. */
-  public static void delete(Path directory) throws IOException {
-    try (Stream<Path> paths = Files.walk(directory)) {
-      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
     }
   }
 }

@@ -67,13 +67,6 @@ final class TraceRecorder {
     return result;
   }
 
-  /** Runs an action without a result and records its duration. */
-  void record(String name, Runnable action) {
-    Instant from = Instant.now();
-    action.run();
-    spans.add(new TimingTrace.Span(SELF, name, from, Instant.now()));
-  }
-
   /** Writes the trace file, if one was requested. */
   void write(ApiClient manager) {
     file.ifPresent(name -> write(name, manager));

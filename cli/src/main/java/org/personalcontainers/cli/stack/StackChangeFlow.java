@@ -1,7 +1,6 @@
 package org.personalcontainers.cli.stack;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
@@ -13,7 +12,6 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiCall;
@@ -34,7 +32,6 @@ import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -49,16 +46,6 @@ public record StackChangeFlow(
   public enum Goal {
     RUNNING,
     STOPPED
-  }
-
-  public static CommandSpec helpPage(
-      String synopsis, List<String> description, List<String> examples) {
-    return HelpPage.of(synopsis, description, examples)
-        .addOption(CliOptions.yes())
-        .addOption(CliOptions.dryRun())
-        .addOption(CliOptions.noWait())
-        .addOption(OutputFormat.option())
-        .addOption(EndpointResolver.option());
   }
 
   ExitCode execute(ApiCall<?, DeployStackResult> request) {

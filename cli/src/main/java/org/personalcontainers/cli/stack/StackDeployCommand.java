@@ -2,6 +2,7 @@ package org.personalcontainers.cli.stack;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
@@ -17,7 +18,7 @@ final class StackDeployCommand implements CliCommand {
   @Override
   public CommandSpec spec() {
     CommandSpec spec =
-        StackChangeFlow.helpPage(
+        SpecChangeFlow.helpPage(
             "pcctl stack deploy [FILE|DIRECTORY|STACK|URL|-] [OPTIONS]",
             List.of(
                 "Variables are read from .env next to the file, --env-file and --set; later sources"

@@ -8,25 +8,19 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The command group of a command that works the same for stacks and apps. */
 public enum StackKind {
-  STACK("stack", "a stack", "blog"),
-  APP("app", "an app", "podinfo");
+  STACK("stack", "blog"),
+  APP("app", "podinfo");
 
   private final String group;
-  private final String withArticle;
   private final String exampleName;
 
-  StackKind(String group, String withArticle, String exampleName) {
+  StackKind(String group, String exampleName) {
     this.group = group;
-    this.withArticle = withArticle;
     this.exampleName = exampleName;
   }
 
   String group() {
     return group;
-  }
-
-  String withArticle() {
-    return withArticle;
   }
 
   /** Returns a line such as "pcctl app stop APP [OPTIONS]". */

@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.stack;
 
 import java.util.List;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
@@ -13,7 +14,7 @@ import picocli.CommandLine.ParseResult;
 final class StackRemoveCommand implements CliCommand {
   @Override
   public CommandSpec spec() {
-    return StackChangeFlow.helpPage(
+    return SpecChangeFlow.helpPage(
             "pcctl stack rm STACK [OPTIONS]",
             List.of("The stack's volumes and its data on the cluster volume are kept."),
             List.of("pcctl stack rm blog", "pcctl stack rm blog --yes"))

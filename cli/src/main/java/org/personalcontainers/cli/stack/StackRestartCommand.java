@@ -2,6 +2,7 @@ package org.personalcontainers.cli.stack;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
@@ -20,12 +21,12 @@ public record StackRestartCommand(StackKind kind) implements CliCommand {
     String rolling =
         "Replaces the containers of a service one at a time, with the same image and settings.";
     return kind == StackKind.APP
-        ? StackChangeFlow.helpPage(
+        ? SpecChangeFlow.helpPage(
                 kind.synopsis("restart", "[OPTIONS]"),
                 List.of(rolling),
                 kind.examples("restart", ""))
             .addPositional(kind.argument())
-        : StackChangeFlow.helpPage(
+        : SpecChangeFlow.helpPage(
                 kind.synopsis("restart", "[SERVICE...] [OPTIONS]"),
                 List.of(
                     rolling,

@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.stack;
 
 import java.util.List;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
@@ -17,7 +18,7 @@ import picocli.CommandLine.ParseResult;
 public record StackRollbackCommand(StackKind kind) implements CliCommand {
   @Override
   public CommandSpec spec() {
-    return StackChangeFlow.helpPage(
+    return SpecChangeFlow.helpPage(
             kind.synopsis("rollback", "[--to REVISION] [OPTIONS]"),
             List.of(
                 "Also restores that revision's configs and secrets. Without --to, undoes the last"

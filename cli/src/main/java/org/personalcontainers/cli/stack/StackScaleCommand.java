@@ -3,6 +3,7 @@ package org.personalcontainers.cli.stack;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
@@ -20,7 +21,7 @@ public record StackScaleCommand(StackKind kind) implements CliCommand {
   @Override
   public CommandSpec spec() {
     boolean isApp = kind == StackKind.APP;
-    return StackChangeFlow.helpPage(
+    return SpecChangeFlow.helpPage(
             kind.synopsis("scale", isApp ? "REPLICAS [OPTIONS]" : "SERVICE=REPLICAS... [OPTIONS]"),
             List.of(
                 "Running containers are not restarted.",

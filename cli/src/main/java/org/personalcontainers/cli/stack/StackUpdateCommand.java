@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.stack;
 
 import java.util.List;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.ExitCode;
@@ -12,7 +13,7 @@ import picocli.CommandLine.ParseResult;
 final class StackUpdateCommand implements CliCommand {
   @Override
   public CommandSpec spec() {
-    return StackChangeFlow.helpPage(
+    return SpecChangeFlow.helpPage(
             StackKind.STACK.synopsis("update", "[OPTIONS]"),
             List.of(
                 "Deploys the newest image that each service's update policy accepts, by default"

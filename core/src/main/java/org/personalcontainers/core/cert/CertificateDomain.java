@@ -11,10 +11,6 @@ public record CertificateDomain(String value) implements StringValue<Certificate
     var _ = domain(value);
   }
 
-  public static CertificateDomain of(DomainName domain) {
-    return new CertificateDomain(domain.value());
-  }
-
   public static CertificateDomain wildcard(DomainName domain) {
     return new CertificateDomain(WILDCARD_PREFIX + domain);
   }

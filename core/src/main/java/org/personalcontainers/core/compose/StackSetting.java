@@ -55,10 +55,6 @@ public record StackSetting(
     public String expected() {
       return expected;
     }
-
-    public String keyword() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   /** Returns false for a password, and for a setting that has a default and no question. */

@@ -1,5 +1,8 @@
 package org.personalcontainers.core.json;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /** Thrown when JSON input cannot be decoded. The message contains the location and the cause. */
 public class DecodeException extends RuntimeException {
   private static final int MAX_LENGTH = 300;
@@ -11,6 +14,15 @@ public class DecodeException extends RuntimeException {
     super(location + ": " + truncate(detail));
     this.location = location;
     this.detail = truncate(detail);
+  }
+
+  /** Returns the decoded value, or empty if it cannot be decoded. */
+  public static <T> Optional<T> ifDecodable(Supplier<T> decoder) {
+    try {
+      return Optional.of(decoder.get());
+    } catch (DecodeException e) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the character position of a syntax error, or else a path such as $.status.node. */

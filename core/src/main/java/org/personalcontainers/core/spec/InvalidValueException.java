@@ -1,5 +1,8 @@
 package org.personalcontainers.core.spec;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /** Thrown for an invalid value. It describes the problem and a remedy. */
 public final class InvalidValueException extends IllegalArgumentException {
   private static final int MAX_QUOTED_LENGTH = 60;
@@ -11,6 +14,15 @@ public final class InvalidValueException extends IllegalArgumentException {
     super(problem + "; " + remedy);
     this.problem = problem;
     this.remedy = remedy;
+  }
+
+  /** Returns the parsed value, or empty if it is invalid. */
+  public static <T> Optional<T> ifValid(Supplier<T> parser) {
+    try {
+      return Optional.of(parser.get());
+    } catch (InvalidValueException e) {
+      return Optional.empty();
+    }
   }
 
   /** Quotes, escapes and truncates a value for use in a message. */

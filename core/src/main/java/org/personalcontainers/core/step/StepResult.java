@@ -1,5 +1,7 @@
 package org.personalcontainers.core.step;
 
+import java.util.Locale;
+
 /** The outcome of a step request. */
 public sealed interface StepResult {
   record Done() implements StepResult {}
@@ -15,4 +17,27 @@ public sealed interface StepResult {
 
   /** The agent is an older version that does not support the step. */
   record Unsupported(String step) implements StepResult {}
+
+  /** The kinds of results in the metrics. */
+  enum Outcome {
+    DONE,
+    RETRY,
+    STUCK,
+    STALE,
+    UNSUPPORTED;
+
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  default Outcome outcome() {
+    return switch (this) {
+      case Done _ -> Outcome.DONE;
+      case Retry _ -> Outcome.RETRY;
+      case Blocked _ -> Outcome.STUCK;
+      case Stale _ -> Outcome.STALE;
+      case Unsupported _ -> Outcome.UNSUPPORTED;
+    };
+  }
 }

@@ -37,6 +37,16 @@ public sealed interface StorageStep extends NodeStep {
     }
   }
 
+  /** A step that needs the lock of a volume's mount on its node. */
+  sealed interface MountStep extends StorageStep {
+    VolumeName volume();
+
+    @Override
+    default Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume()));
+    }
+  }
+
   /** Adds a node to the pool under its node name, which all peers use. */
   record ProbePeer(NodeName node, NodeName peer, PeerId expected) implements PoolStep {
 
@@ -567,14 +577,9 @@ public sealed interface StorageStep extends NodeStep {
       HostPath mountPoint,
       MountStatus.Source source,
       List<NodeName> servers)
-      implements StorageStep {
+      implements MountStep {
     public MountVolume {
       servers = List.copyOf(servers);
-    }
-
-    @Override
-    public Set<StepLock> locks() {
-      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
     }
 
     @Override
@@ -635,12 +640,7 @@ public sealed interface StorageStep extends NodeStep {
 
   /** Unmounts a local directory, so that no new container uses it. Running containers keep it. */
   record UnmountDirectory(NodeName node, VolumeName volume, HostPath mountPoint, HostPath directory)
-      implements StorageStep {
-    @Override
-    public Set<StepLock> locks() {
-      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
-    }
-
+      implements MountStep {
     @Override
     public String action() {
       return "unmount directory " + directory + " from " + mountPoint + " (its files are kept)";
@@ -665,14 +665,9 @@ public sealed interface StorageStep extends NodeStep {
       HostPath mountPoint,
       HostPath directory,
       List<NodeName> servers)
-      implements StorageStep {
+      implements MountStep {
     public SwitchMount {
       servers = List.copyOf(servers);
-    }
-
-    @Override
-    public Set<StepLock> locks() {
-      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
     }
 
     @Override
@@ -699,14 +694,9 @@ public sealed interface StorageStep extends NodeStep {
 
   /** Installs the mount unit for a volume that was mounted by hand. The volume stays mounted. */
   record AdoptMount(NodeName node, VolumeName volume, HostPath mountPoint, List<NodeName> servers)
-      implements StorageStep {
+      implements MountStep {
     public AdoptMount {
       servers = List.copyOf(servers);
-    }
-
-    @Override
-    public Set<StepLock> locks() {
-      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
     }
 
     @Override
@@ -725,12 +715,7 @@ public sealed interface StorageStep extends NodeStep {
 
   /** Applies the settings that an adopted mount and brick would otherwise get at the next boot. */
   record CompleteAdoption(NodeName node, VolumeName volume, HostPath mountPoint)
-      implements StorageStep {
-    @Override
-    public Set<StepLock> locks() {
-      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
-    }
-
+      implements MountStep {
     @Override
     public Impact impact() {
       return Impact.DEFERRABLE;
@@ -751,12 +736,7 @@ public sealed interface StorageStep extends NodeStep {
   /** Creates the standard directories in a volume, with their owners and modes. */
   record CreateDirectories(
       NodeName node, VolumeName volume, HostPath mountPoint, VolumeSpec.Layout tree)
-      implements StorageStep {
-    @Override
-    public Set<StepLock> locks() {
-      return Set.of(StepLock.on(StepLock.Kind.MOUNT, volume));
-    }
-
+      implements MountStep {
     @Override
     public String action() {
       return "create the standard directories in " + mountPoint;

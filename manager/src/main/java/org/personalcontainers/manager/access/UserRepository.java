@@ -84,11 +84,7 @@ public final class UserRepository {
   }
 
   private static Optional<UserRecord> decode(StoredDocument document) {
-    try {
-      return Optional.of(CODEC.read(document.content().bytes()));
-    } catch (DecodeException e) {
-      return Optional.empty();
-    }
+    return DecodeException.ifDecodable(() -> CODEC.read(document.content().bytes()));
   }
 
   Stream<UserRecord> all() {

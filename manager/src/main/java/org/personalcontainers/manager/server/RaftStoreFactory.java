@@ -9,13 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.manager.cluster.membership.MemberCommand;
@@ -34,6 +32,7 @@ import org.personalcontainers.manager.store.atomix.TlsRaftTransport;
 import org.personalcontainers.manager.store.encryption.EncryptionKeyring;
 import org.personalcontainers.manager.store.encryption.StoreEncryption;
 import org.personalcontainers.transport.disk.DurableFile;
+import org.personalcontainers.transport.disk.FileTrees;
 
 /** Creates this manager's Raft store, or reopens the one on disk. */
 final class RaftStoreFactory {
@@ -258,13 +257,8 @@ final class RaftStoreFactory {
   }
 
   private static void delete(Path tree) throws IOException {
-    if (Files.notExists(tree)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(tree)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    if (!Files.notExists(tree)) {
+      FileTrees.delete(tree);
     }
   }
 

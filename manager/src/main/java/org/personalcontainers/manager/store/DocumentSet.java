@@ -111,9 +111,7 @@ public record DocumentSet(SortedMap<DocumentName, StoredDocument> all) {
   }
 
   private long revision(DocumentName name) {
-    return Optional.ofNullable(all.get(name))
-        .map(StoredDocument::revision)
-        .orElse(DocumentWrite.ABSENT);
+    return DocumentWrite.revisionIn(all, name);
   }
 
   private Applied applyIfFits(long index, List<DocumentWrite> writes) {

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.store;
 
+import java.util.Map;
+
 /** A change to one document, conditional on the revision that the writer read. */
 public sealed interface DocumentWrite {
   /** The revision of a document that does not exist. */
@@ -8,6 +10,12 @@ public sealed interface DocumentWrite {
   DocumentName name();
 
   long expectedRevision();
+
+  /** Returns the revision that a write of the named document must expect. */
+  static long revisionIn(Map<DocumentName, StoredDocument> documents, DocumentName name) {
+    StoredDocument document = documents.get(name);
+    return document == null ? ABSENT : document.revision();
+  }
 
   record Put(DocumentName name, long expectedRevision, DocumentContent content)
       implements DocumentWrite {

@@ -44,11 +44,7 @@ record GlusterVolumeInfo(
 
   /** A volume whose name is not valid in cluster.yml is not managed and is skipped. */
   private static Optional<VolumeName> name(XmlElement volume) {
-    try {
-      return Optional.of(new VolumeName(volume.requiredText("name")));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new VolumeName(volume.requiredText("name")));
   }
 
   private static GlusterVolumeInfo of(VolumeName name, XmlElement volume) {

@@ -3,13 +3,13 @@ package org.personalcontainers.transport.enrollment;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 
 /**
@@ -67,12 +67,7 @@ public final class EnrollmentCode {
   }
 
   private static String digest(String purpose, String text) {
-    try {
-      byte[] bytes = (LABEL + purpose + "\n" + text).getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return ContentHash.of((LABEL + purpose + "\n" + text).getBytes(StandardCharsets.UTF_8)).value();
   }
 
   /**

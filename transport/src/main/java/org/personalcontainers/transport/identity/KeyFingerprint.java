@@ -1,10 +1,8 @@
 package org.personalcontainers.transport.identity;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.StringValue;
 
 /** The SHA-256 hash of an X.509-encoded public key, in lower-case hexadecimal. */
@@ -19,12 +17,7 @@ public record KeyFingerprint(String value) implements StringValue<KeyFingerprint
   }
 
   public static KeyFingerprint of(PublicKey key) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-      return new KeyFingerprint(HexFormat.of().formatHex(digest));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return new KeyFingerprint(ContentHash.of(key.getEncoded()).value());
   }
 
   /** Returns a prefix for display and for short names. Never use it for authentication. */

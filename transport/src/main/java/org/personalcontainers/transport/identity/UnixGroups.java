@@ -26,10 +26,6 @@ public final class UnixGroups {
     this.file = file;
   }
 
-  public static UnixGroups system() {
-    return new UnixGroups(Path.of("/etc/group"));
-  }
-
   /** Checks the primary group and the group's member list. An unreadable file has no members. */
   public boolean isMember(RemotePeer.LocalUser user, String group) {
     return user.group().equals(group) || isListed(user.user(), group);

@@ -50,11 +50,7 @@ record RunningStackDiff(ComposeFile file, List<SwarmStackService> running) {
 
   private static Optional<ContentHash> content(ComposeService service) {
     String label = service.metadata().deployLabels().getOrDefault(ServiceHashLabel.NAME, "");
-    try {
-      return Optional.of(new ContentHash(label));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new ContentHash(label));
   }
 
   /** Returns the running services that are no longer in the compose file. */

@@ -52,16 +52,13 @@ public record SwarmStackService(
     if (!name.startsWith(stack + "_")) {
       return Optional.empty();
     }
-    try {
-      return Optional.of(
-          new SwarmStackService(
-              new StackName(stack),
-              new ServiceName(name.substring(stack.length() + 1)),
-              status(service, spec),
-              service));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(
+        () ->
+            new SwarmStackService(
+                new StackName(stack),
+                new ServiceName(name.substring(stack.length() + 1)),
+                status(service, spec),
+                service));
   }
 
   private static ServiceStatus status(JsonNode service, JsonNode spec) {
@@ -107,11 +104,7 @@ public record SwarmStackService(
   }
 
   private static Optional<ContentHash> content(String label) {
-    try {
-      return Optional.of(new ContentHash(label));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new ContentHash(label));
   }
 
   /**

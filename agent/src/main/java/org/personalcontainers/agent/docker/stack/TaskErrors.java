@@ -170,11 +170,7 @@ public final class TaskErrors {
 
   /** Returns empty for a host name that is not a valid node name. */
   static Optional<NodeName> nodeName(String hostname) {
-    try {
-      return Optional.of(new NodeName(NodeName.withoutDomain(hostname)));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new NodeName(NodeName.withoutDomain(hostname)));
   }
 
   /** Lists the constraints, because swarm's error does not name them. */

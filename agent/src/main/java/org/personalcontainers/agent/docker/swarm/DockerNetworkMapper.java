@@ -102,17 +102,14 @@ public final class DockerNetworkMapper {
       return Optional.empty();
     }
     JsonNode addresses = network.path("IPAM").path("Config").path(0);
-    try {
-      return Optional.of(
-          new MacvlanNodeConfig(
-              new NetworkName(network.path("Name").asText()),
-              Subnet.parse(addresses.path("Subnet").asText()),
-              new IpAddress(addresses.path("Gateway").asText()),
-              new InterfaceName(network.path("Options").path("parent").asText()),
-              Subnet.parse(addresses.path("IPRange").asText())));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(
+        () ->
+            new MacvlanNodeConfig(
+                new NetworkName(network.path("Name").asText()),
+                Subnet.parse(addresses.path("Subnet").asText()),
+                new IpAddress(addresses.path("Gateway").asText()),
+                new InterfaceName(network.path("Options").path("parent").asText()),
+                Subnet.parse(addresses.path("IPRange").asText())));
   }
 
   static JsonNode createRequest(MacvlanNodeConfig range) {

@@ -69,11 +69,7 @@ public final class SwarmMembershipParser {
    * networks.
    */
   private Optional<IpAddress> address() {
-    try {
-      return Optional.of(new IpAddress(text("NodeAddr")));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new IpAddress(text("NodeAddr")));
   }
 
   /**

@@ -15,7 +15,7 @@ record AutoUpdateLabelCheck(ComposeDiagnostics diagnostics) {
         .filter(labels -> ComposeLabels.of(Optional.of(labels)).containsKey(AutoUpdate.LABEL))
         .ifPresent(
             labels ->
-                warn(
+                diagnostics.warn(
                     labels,
                     AutoUpdate.LABEL + " has no effect as a container label",
                     "move it to deploy: {labels: ...}"));
@@ -45,18 +45,15 @@ record AutoUpdateLabelCheck(ComposeDiagnostics diagnostics) {
 
   private void checkTag(ComposeNode node, UpdatePolicy policy, ImageReference image) {
     if (!image.hasTag()) {
-      warn(node, "an image with a digest and no tag is never updated", "add the tag to follow");
+      diagnostics.warn(
+          node, "an image with a digest and no tag is never updated", "add the tag to follow");
     } else if ((policy == UpdatePolicy.PATCH || policy == UpdatePolicy.MINOR)
         && !policy.canChangeTag(image.tag())) {
-      warn(
+      diagnostics.warn(
           node,
           "tag \"%s\" has no %s version, so only its digest is updated"
               .formatted(image.tag(), policy.label()),
           "use a tag such as 1.2.3, or the policy digest");
     }
-  }
-
-  private void warn(ComposeNode node, String message, String remedy) {
-    diagnostics.notices().add(node.path(), node.tree().position(), message, remedy);
   }
 }

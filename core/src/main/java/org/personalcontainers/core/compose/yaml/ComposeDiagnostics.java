@@ -112,6 +112,16 @@ final class ComposeDiagnostics {
     return ignoredPaths.contains(path);
   }
 
+  /** Parses the key of an entry. Records an error and returns empty if it is invalid. */
+  <T> Optional<T> parseKey(ComposeNode node, YamlNode.Entry entry, Function<String, T> parser) {
+    try {
+      return Optional.of(parser.apply(entry.key()));
+    } catch (InvalidValueException invalid) {
+      problems.add(node.path(), entry.position(), invalid.problem(), invalid.remedy());
+      return Optional.empty();
+    }
+  }
+
   /** Parses a scalar. Records an error and returns empty if it is invalid. */
   <T> Optional<T> parse(KeyPath path, YamlNode.Scalar scalar, Function<String, T> parser) {
     try {

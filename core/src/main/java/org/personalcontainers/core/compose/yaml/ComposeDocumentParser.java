@@ -12,7 +12,6 @@ import org.personalcontainers.core.compose.ConfigOrSecret;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
@@ -71,14 +70,7 @@ final class ComposeDocumentParser {
   }
 
   private Optional<ResourceName> name(ComposeNode node, Entry entry) {
-    try {
-      return Optional.of(new ResourceName(entry.key()));
-    } catch (InvalidValueException invalid) {
-      diagnostics
-          .problems()
-          .add(node.path(), entry.position(), invalid.problem(), invalid.remedy());
-      return Optional.empty();
-    }
+    return diagnostics.parseKey(node, entry, ResourceName::new);
   }
 
   private static <T> List<T> parseEach(

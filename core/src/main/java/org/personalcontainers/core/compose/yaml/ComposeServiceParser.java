@@ -57,7 +57,7 @@ final class ComposeServiceParser {
   }
 
   Optional<ComposeService> parse(ComposeNode node, Entry entry) {
-    Optional<ServiceName> name = name(node, entry);
+    Optional<ServiceName> name = diagnostics.parseKey(node, entry, ServiceName::new);
     Optional<String> image = image(node, entry);
     traefik.check(node);
     new AutoUpdateLabelCheck(diagnostics).check(node, image);
@@ -106,17 +106,6 @@ final class ComposeServiceParser {
     Optional<ServiceMount> mount = mounts.parse(node).map(parsed -> references.check(node, parsed));
     mount.ifPresent(parsed -> persistence.checkSource(service, node, parsed));
     return mount;
-  }
-
-  private Optional<ServiceName> name(ComposeNode node, Entry entry) {
-    try {
-      return Optional.of(new ServiceName(entry.key()));
-    } catch (InvalidValueException invalid) {
-      diagnostics
-          .problems()
-          .add(node.path(), entry.position(), invalid.problem(), invalid.remedy());
-      return Optional.empty();
-    }
   }
 
   private Optional<String> image(ComposeNode node, Entry entry) {

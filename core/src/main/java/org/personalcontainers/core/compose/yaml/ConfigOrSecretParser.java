@@ -8,7 +8,6 @@ import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 
 /** Parses a config or secret. Exactly one key must specify the source of its content. */
@@ -17,7 +16,7 @@ record ConfigOrSecretParser(Interpolator interpolator, ComposeDiagnostics diagno
       List.of("file", "content", "environment", "external", "driver");
 
   Optional<ConfigOrSecret> parse(ComposeNode node, Entry entry) {
-    Optional<ResourceName> key = key(node, entry);
+    Optional<ResourceName> key = diagnostics.parseKey(node, entry, ResourceName::new);
     Optional<ResourceName> name =
         node.child("name")
             .or(() -> node.child("external").flatMap(external -> external.child("name")))
@@ -28,17 +27,6 @@ record ConfigOrSecretParser(Interpolator interpolator, ComposeDiagnostics diagno
                         .flatMap(s -> diagnostics.parse(child.path(), s, ResourceName::new)));
     Optional<Source> source = source(node, entry);
     return key.flatMap(found -> source.map(from -> new ConfigOrSecret(found, name, from)));
-  }
-
-  private Optional<ResourceName> key(ComposeNode node, Entry entry) {
-    try {
-      return Optional.of(new ResourceName(entry.key()));
-    } catch (InvalidValueException invalid) {
-      diagnostics
-          .problems()
-          .add(node.path(), entry.position(), invalid.problem(), invalid.remedy());
-      return Optional.empty();
-    }
   }
 
   private Optional<Source> source(ComposeNode node, Entry entry) {

@@ -53,14 +53,15 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
     switch (mount) {
       // Swarm never restarts a container: the replacement gets a new anonymous volume.
       case ServiceMount.Volume(var volume, _) when volume.isEmpty() ->
-          warn(node, "this volume is anonymous and is deleted with its container", remedy);
+          diagnostics.warn(
+              node, "this volume is anonymous and is deleted with its container", remedy);
       case ServiceMount.LocalBind _ -> database.ifPresent(found -> warnShared(node, found, remedy));
       case ServiceMount.HostBind(String source, _) when isShared(source) ->
           database.ifPresent(found -> warnShared(node, found, remedy));
       case ServiceMount.HostBind(String source, _) when !constrained ->
           database.ifPresent(
               found ->
-                  warn(
+                  diagnostics.warn(
                       node,
                       "%s stores its data in %s, but the service can move to any node, and a database must not be on a shared volume"
                           .formatted(found.name(), source),
@@ -74,7 +75,7 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
   }
 
   private void warnShared(ComposeNode node, Database database, String remedy) {
-    warn(
+    diagnostics.warn(
         node,
         database.name()
             + " stores its data on the shared volume, where a database is slow and can be"
@@ -91,7 +92,7 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
       database(service)
           .ifPresent(
               found ->
-                  warn(
+                  diagnostics.warn(
                       service.child("image").orElseThrow(),
                       found.name() + " has no volume, so its data is deleted with its container",
                       "mount a named volume at its data directory"));
@@ -106,9 +107,5 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
   private static String useNamedVolume(ComposeNode service, String target) {
     return "use a named volume, such as %s-data:%s, which stays with the service on one node"
         .formatted(service.path().last(), target);
-  }
-
-  private void warn(ComposeNode node, String message, String remedy) {
-    diagnostics.notices().add(node.path(), node.tree().position(), message, remedy);
   }
 }

@@ -46,7 +46,7 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
   /** Traefik's swarm provider reads only service labels. */
   private void checkContainerLabels(ComposeNode labels) {
     if (toMap(labels).keySet().stream().anyMatch(label -> label.startsWith("traefik."))) {
-      warn(
+      diagnostics.warn(
           labels,
           "Traefik reads service labels and ignores container labels",
           "move them to deploy: {labels: ...}");
@@ -73,7 +73,7 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
           .keySet()
           .forEach(
               name ->
-                  warn(
+                  diagnostics.warn(
                       ComposeLabels.find(labels, name),
                       "Traefik in the core stack does not route requests to services on this entry"
                           + " point",
@@ -84,7 +84,7 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
   private void checkMiddlewares(ComposeNode labels, String name, List<String> items) {
     if (isRouterOption(name, "middlewares")
         && items.stream().anyMatch(TraefikLabelCheck::hasUnknownProvider)) {
-      warn(
+      diagnostics.warn(
           ComposeLabels.find(labels, name),
           "Traefik in the core stack supports only middlewares defined in labels, and will return"
               + " 404",
@@ -109,7 +109,7 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
         toMap(labels).keySet().stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
     boolean isRouted = names.stream().anyMatch(name -> name.startsWith(ROUTERS));
     if (isRouted && names.stream().noneMatch(TraefikLabelCheck::specifiesPort)) {
-      warn(
+      diagnostics.warn(
           labels,
           "no label specifies the container port, so Traefik will return 404",
           "add the label traefik.http.services."
@@ -132,7 +132,7 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
             .orElseGet(() -> Stream.of(ComposeReferenceCheck.DEFAULT_NETWORK))
             .anyMatch(this::isTraefikNetwork);
     if (!isReachable) {
-      warn(
+      diagnostics.warn(
           networks.orElse(service),
           "Traefik in the core stack can reach only services in the network " + NETWORK,
           "add networks: [default, proxy_traefik] to the service, and networks: {proxy_traefik:"
@@ -155,9 +155,5 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
         .or(() -> external.map(_ -> key))
         .filter(NETWORK::equals)
         .isPresent();
-  }
-
-  private void warn(ComposeNode node, String message, String remedy) {
-    diagnostics.notices().add(node.path(), node.tree().position(), message, remedy);
   }
 }

@@ -47,11 +47,7 @@ public final class JoinKeyRepository {
 
   /** A key that cannot be decoded is ignored. */
   private static Optional<StoredKey> decode(StoredDocument document) {
-    try {
-      return Optional.of(new StoredKey(JoinKeyRecord.read(document), document));
-    } catch (DecodeException e) {
-      return Optional.empty();
-    }
+    return DecodeException.ifDecodable(() -> new StoredKey(JoinKeyRecord.read(document), document));
   }
 
   private List<StoredKey> all() {

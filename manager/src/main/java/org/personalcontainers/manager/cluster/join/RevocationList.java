@@ -82,10 +82,7 @@ public final class RevocationList {
 
   private static DocumentWrite write(
       SortedMap<DocumentName, StoredDocument> all, RevokedKeys list) {
-    long revision =
-        Optional.ofNullable(all.get(NAME))
-            .map(StoredDocument::revision)
-            .orElse(DocumentWrite.ABSENT);
+    long revision = DocumentWrite.revisionIn(all, NAME);
     return new DocumentWrite.Put(NAME, revision, DocumentContent.of(list.toString()));
   }
 }

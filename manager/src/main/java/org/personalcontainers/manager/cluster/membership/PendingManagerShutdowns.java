@@ -2,7 +2,6 @@ package org.personalcontainers.manager.cluster.membership;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.store.DocumentContent;
@@ -27,10 +26,7 @@ record PendingManagerShutdowns(DocumentStore store) {
 
   static DocumentWrite recordWrite(SortedMap<DocumentName, StoredDocument> all, MemberId member) {
     DocumentName name = DocumentName.of(PREFIX, member.node());
-    long revision =
-        Optional.ofNullable(all.get(name))
-            .map(StoredDocument::revision)
-            .orElse(DocumentWrite.ABSENT);
+    long revision = DocumentWrite.revisionIn(all, name);
     return new DocumentWrite.Put(name, revision, DocumentContent.of(member.toString()));
   }
 

@@ -149,7 +149,7 @@ final class RecoveryPlanner implements ResourcePlanner {
         == SurvivingBricks.Outcome.MAJORITY;
   }
 
-  private static Stream<VolumeSpec> glusterVolumes(PlanningInput input) {
+  static Stream<VolumeSpec> glusterVolumes(PlanningInput input) {
     return input.spec().storage().volumes().values().stream()
         .filter(
             volume -> input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Created);

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
@@ -107,7 +106,10 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker) {
   private static Optional<String> missingOnOtherNodes(PlanningInput input) {
     return input.statuses().values().stream()
         .filter(status -> acceptsTasks(status, input))
-        .filter(status -> !replicatedVolumes(input).allMatch(volume -> isMounted(status, volume)))
+        .filter(
+            status ->
+                !RecoveryPlanner.glusterVolumes(input)
+                    .allMatch(volume -> isMounted(status, volume)))
         .findFirst()
         .map(NodeStatus::node)
         .map(
@@ -123,12 +125,6 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker) {
         .map(mounts -> mounts.get(volume.mount()))
         .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
         .isPresent();
-  }
-
-  private static Stream<VolumeSpec> replicatedVolumes(PlanningInput input) {
-    return input.spec().storage().volumes().values().stream()
-        .filter(
-            volume -> input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Created);
   }
 
   private static boolean acceptsTasks(NodeStatus status, PlanningInput input) {

@@ -29,6 +29,7 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
+import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.manager.store.FollowerProgress;
@@ -101,7 +102,7 @@ public final class ManagerMetrics implements RequestHandler {
             .register(meters);
 
     Registry(ReconcileCounters counters, ClusterAccess cluster) {
-      for (ReconcileCounters.Outcome outcome : ReconcileCounters.Outcome.values()) {
+      for (StepResult.Outcome outcome : StepResult.Outcome.values()) {
         FunctionCounter.builder(PREFIX + "steps", counters, counts -> counts.steps(outcome))
             .tag("outcome", outcome.label())
             .description("Number of step results, by outcome")

@@ -3,7 +3,6 @@ package org.personalcontainers.manager.monitoring.metrics;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
@@ -13,6 +12,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.step.StepResult.Outcome;
 import org.personalcontainers.manager.control.reconciler.PlanFunction;
 import org.personalcontainers.manager.control.reconciler.ReconcileListener;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
@@ -29,18 +29,6 @@ public final class ReconcileCounters implements ReconcileListener {
   private final LongAdder invalidPlans = new LongAdder();
   private final LongAdder plans = new LongAdder();
   private final LongAdder planningNanos = new LongAdder();
-
-  enum Outcome {
-    DONE,
-    RETRY,
-    STUCK,
-    STALE,
-    UNSUPPORTED;
-
-    String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
 
   public ReconcileCounters(ReconcileListener next) {
     this.next = next;
@@ -132,17 +120,7 @@ public final class ReconcileCounters implements ReconcileListener {
 
   @Override
   public void onStepResult(NodeStep step, StepResult result) {
-    Objects.requireNonNull(outcomes.get(outcome(result))).increment();
+    Objects.requireNonNull(outcomes.get(result.outcome())).increment();
     next.onStepResult(step, result);
-  }
-
-  private static Outcome outcome(StepResult result) {
-    return switch (result) {
-      case StepResult.Done done -> Outcome.DONE;
-      case StepResult.Retry retry -> Outcome.RETRY;
-      case StepResult.Blocked stuck -> Outcome.STUCK;
-      case StepResult.Stale stale -> Outcome.STALE;
-      case StepResult.Unsupported unsupported -> Outcome.UNSUPPORTED;
-    };
   }
 }

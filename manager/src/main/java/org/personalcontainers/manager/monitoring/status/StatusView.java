@@ -1,14 +1,12 @@
 package org.personalcontainers.manager.monitoring.status;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
@@ -153,12 +151,6 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
   }
 
   private static String hash(String text) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, 8);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return ContentHash.of(text.getBytes(StandardCharsets.UTF_8)).value().substring(0, 16);
   }
 }

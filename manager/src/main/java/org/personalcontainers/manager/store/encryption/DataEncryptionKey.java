@@ -1,11 +1,9 @@
 package org.personalcontainers.manager.store.encryption;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.random.RandomGenerator;
+import org.personalcontainers.core.compose.ContentHash;
 
 /**
  * A key that encrypts documents. Its id is its hash, so a corrupted key has a different id and is
@@ -44,14 +42,8 @@ public record DataEncryptionKey(String value) {
   }
 
   public EncryptionKeyId id() {
-    try {
-      byte[] input =
-          ("personal-containers vault key\n" + value).getBytes(StandardCharsets.US_ASCII);
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(input);
-      return new EncryptionKeyId(HexFormat.of().formatHex(hash, 0, EncryptionKeyId.LENGTH / 2));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    byte[] input = ("personal-containers vault key\n" + value).getBytes(StandardCharsets.US_ASCII);
+    return new EncryptionKeyId(ContentHash.of(input).value().substring(0, EncryptionKeyId.LENGTH));
   }
 
   @Override

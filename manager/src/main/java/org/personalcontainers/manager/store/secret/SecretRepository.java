@@ -48,11 +48,7 @@ public record SecretRepository(SortedMap<DocumentName, StoredDocument> documents
   }
 
   private static Optional<SecretRecord> read(StoredDocument document) {
-    try {
-      return Optional.of(SecretRecord.read(document));
-    } catch (DecodeException e) {
-      return Optional.empty();
-    }
+    return DecodeException.ifDecodable(() -> SecretRecord.read(document));
   }
 
   public Optional<StoredSecret> find(SecretName secret) {

@@ -87,11 +87,7 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
 
   /** A document that cannot be decoded counts as absent and is overwritten. */
   private static <T> Optional<T> read(JsonCodec<T> codec, StoredDocument document) {
-    try {
-      return Optional.of(codec.read(document.content().bytes()));
-    } catch (DecodeException e) {
-      return Optional.empty();
-    }
+    return DecodeException.ifDecodable(() -> codec.read(document.content().bytes()));
   }
 
   /** Returns the certificates and challenge responses to install on the ingress nodes. */
@@ -170,9 +166,7 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
   }
 
   private long revision(DocumentName name) {
-    return Optional.ofNullable(documents.get(name))
-        .map(StoredDocument::revision)
-        .orElse(DocumentWrite.ABSENT);
+    return DocumentWrite.revisionIn(documents, name);
   }
 
   /** Returns whether the documents are still at the revisions that the writes expect. */

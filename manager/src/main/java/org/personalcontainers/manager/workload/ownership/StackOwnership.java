@@ -67,10 +67,7 @@ public record StackOwnership(ApiContext context, StackName name) {
       context.changeReadingStore(
           state -> {
             check(owner, request);
-            long revision =
-                Optional.ofNullable(context.cluster().documents().get(DOCUMENT))
-                    .map(StoredDocument::revision)
-                    .orElse(DocumentWrite.ABSENT);
+            long revision = DocumentWrite.revisionIn(context.cluster().documents(), DOCUMENT);
             DocumentContent content = DocumentContent.of(CODEC.write(with(owner)));
             return new Proposal.Accepted(
                 state, List.of(new DocumentWrite.Put(DOCUMENT, revision, content)));

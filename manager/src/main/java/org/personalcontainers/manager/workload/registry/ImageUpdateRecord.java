@@ -101,10 +101,7 @@ public record ImageUpdateRecord(SortedMap<ServiceName, Finding> findings, List<S
       return false;
     }
     DocumentName name = DocumentName.of(KIND, stack);
-    long revision =
-        Optional.ofNullable(documents.get(name))
-            .map(StoredDocument::revision)
-            .orElse(DocumentWrite.ABSENT);
+    long revision = DocumentWrite.revisionIn(documents, name);
     context.write(
         after.equals(NONE)
             ? new DocumentWrite.Delete(name, revision)

@@ -42,11 +42,7 @@ public record RegistryLoginRecord(
   }
 
   static Optional<RegistryLoginRecord> read(StoredDocument document) {
-    try {
-      return Optional.of(CODEC.read(document.content().bytes()));
-    } catch (DecodeException e) {
-      return Optional.empty();
-    }
+    return DecodeException.ifDecodable(() -> CODEC.read(document.content().bytes()));
   }
 
   /** Uses a hash, because a host can be longer than a document name. */

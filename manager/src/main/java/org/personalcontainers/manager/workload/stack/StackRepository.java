@@ -118,11 +118,7 @@ public record StackRepository(
 
   /** A revision that cannot be decoded is ignored. */
   private static Optional<StackRevision> read(StoredDocument document) {
-    try {
-      return Optional.of(StackRevision.read(document));
-    } catch (DecodeException e) {
-      return Optional.empty();
-    }
+    return DecodeException.ifDecodable(() -> StackRevision.read(document));
   }
 
   private List<StoredDocument> documents(StackName stack) {
