@@ -6,18 +6,27 @@ import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
+import java.security.spec.ECPoint;
+import java.security.spec.ECPublicKeySpec;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.bouncycastle.jce.ECNamedCurveTable;
 import org.personalcontainers.acme.dns.ExceptionMessages;
 import org.personalcontainers.core.acme.AcmeRequest;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.acme.SolverConfig;
 import org.personalcontainers.core.cert.ChallengeToken;
+import org.personalcontainers.core.cert.PrivateKeyPem;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Login;
@@ -90,7 +99,7 @@ final class AcmeClient {
     return new AccountBuilder()
         .addEmail(account.email().value())
         .agreeToTermsOfService()
-        .useKeyPair(EcKeyPairs.of(account.key()))
+        .useKeyPair(keyPair(account.key()))
         .createLogin(session);
   }
 
@@ -126,9 +135,7 @@ final class AcmeClient {
     order.fetch();
     Optional<AcmeResponse> failure =
         order.getStatus() == Status.PENDING ? solveChallenges(order, request) : Optional.empty();
-    return failure.isPresent()
-        ? failure.get()
-        : requestCertificate(order, EcKeyPairs.of(request.key()));
+    return failure.isPresent() ? failure.get() : requestCertificate(order, keyPair(request.key()));
   }
 
   private static URL url(URI order) throws MalformedURLException {
@@ -189,5 +196,26 @@ final class AcmeClient {
         leaf.getIssuerX500Principal().getName(),
         leaf.getNotBefore().toInstant(),
         leaf.getNotAfter().toInstant());
+  }
+
+  /** Derives a key pair from a private key. The key must be on the P-256 curve. */
+  private static KeyPair keyPair(PrivateKeyPem pem) throws GeneralSecurityException {
+    KeyFactory keys = KeyFactory.getInstance("EC");
+    ECPrivateKey key = (ECPrivateKey) keys.generatePrivate(new PKCS8EncodedKeySpec(bytes(pem)));
+    return new KeyPair(publicKey(keys, key), key);
+  }
+
+  private static byte[] bytes(PrivateKeyPem pem) {
+    String base64 = pem.value().replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
+    return Base64.getDecoder().decode(base64);
+  }
+
+  private static PublicKey publicKey(KeyFactory keys, ECPrivateKey key)
+      throws GeneralSecurityException {
+    var point =
+        ECNamedCurveTable.getParameterSpec("secp256r1").getG().multiply(key.getS()).normalize();
+    ECPoint affine =
+        new ECPoint(point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());
+    return keys.generatePublic(new ECPublicKeySpec(affine, key.getParams()));
   }
 }

@@ -4,17 +4,23 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.personalcontainers.agent.host.DirectorySpaceEndpoint;
 import org.personalcontainers.agent.mount.MountRemover;
 import org.personalcontainers.agent.mount.MountServerUpdater;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.status.DirectorySpace;
+import org.personalcontainers.gluster.host.BrickChecksumCalculator;
 import org.personalcontainers.gluster.host.HealJobs;
 import org.personalcontainers.gluster.host.SplitBrainJobs;
 
 /** Selects the program of each background job. */
 final class JobPrograms {
+  /** Spreads the rounds over a longer time than a file counts as recently modified. */
+  private static final Duration ROUND_DELAY = Duration.ofSeconds(2);
+
   private JobPrograms() {}
 
   /** Runs the job and returns its result. The message of an exception is shown to the user. */
@@ -35,7 +41,7 @@ final class JobPrograms {
           new SplitBrainJobs(Path.of("/"), context.runner(), context::progress)
               .overwrite(overwrite);
       case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
-      case BackgroundJob.ChecksumBrick checksum -> BrickChecksumJob.run(checksum, context);
+      case BackgroundJob.ChecksumBrick checksum -> checksumBrick(checksum, context);
       case BackgroundJob.SetMountServers servers -> {
         new MountServerUpdater(Path.of("/"), context.runner()).update(servers);
         yield "";
@@ -47,5 +53,23 @@ final class JobPrograms {
                   .write(DirectorySpaceEndpoint.measure(directory, Duration.ofHours(1))),
               StandardCharsets.UTF_8);
     };
+  }
+
+  /**
+   * Computes the checksums of a brick at idle I/O priority. Syncs afterwards, so that the files
+   * that were compared survive a power cut like the result.
+   */
+  private static String checksumBrick(BackgroundJob.ChecksumBrick job, JobContext context)
+      throws IOException, InterruptedException {
+    if (job.round() > 2) {
+      Thread.sleep(ROUND_DELAY);
+    }
+    String thread = Path.of("/proc/thread-self").toRealPath().getFileName().toString();
+    context.run("ionice", "--ignore", "--class", "idle", "--pid", thread);
+    BrickChecksums checksums =
+        new BrickChecksumCalculator(job, Path.of(job.brick().value()), InstantSource.system())
+            .calculate(context::progress);
+    context.run("sync", "--file-system", job.brick().value());
+    return checksums.encode();
   }
 }

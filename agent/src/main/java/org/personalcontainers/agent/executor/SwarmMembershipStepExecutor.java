@@ -100,9 +100,7 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
   private StepResult restartDocker(SwarmMembership membership) {
     return switch (membership) {
       case ClockSkew clockSkew -> StepResults.from(docker.restart());
-      case Inactive inactive -> StepResults.done();
-      case Pending pending -> StepResults.done();
-      case Member member -> StepResults.done();
+      case Inactive _, Pending _, Member _ -> StepResults.done();
       case RolledBack rolledBack -> needsRemoval(rolledBack);
     };
   }

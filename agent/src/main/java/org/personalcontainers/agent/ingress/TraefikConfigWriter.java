@@ -25,7 +25,8 @@ import org.personalcontainers.core.port.DaemonResult;
  * references them is written last. All of these files are on a tmpfs; the bundle is also saved in
  * one file on disk to survive a reboot.
  */
-public final class TraefikConfigWriter {
+public record TraefikConfigWriter(
+    NodeFileSystem files, DockerBridge bridge, ChallengeResponder responder) {
   private static final String DIRECTORY = "/run/personal-containers/ingress";
   private static final String CERTIFICATES = DIRECTORY + "/certificates";
 
@@ -60,17 +61,6 @@ public final class TraefikConfigWriter {
               servers:
                 - url: "http://%s:7674"
       """;
-
-  private final NodeFileSystem files;
-  private final DockerBridge bridge;
-  private final ChallengeResponder responder;
-
-  public TraefikConfigWriter(
-      NodeFileSystem files, DockerBridge bridge, ChallengeResponder responder) {
-    this.files = files;
-    this.bridge = bridge;
-    this.responder = responder;
-  }
 
   /**
    * Returns the hash of the installed bundle, or empty if none is installed or one of its files is

@@ -12,18 +12,12 @@ import org.personalcontainers.core.process.CommandRunner;
  * Finds the Docker bridge through which containers reach their host: docker_gwbridge for swarm
  * tasks, or docker0 for other containers.
  */
-public final class DockerBridge {
+public record DockerBridge(CommandRunner runner) {
   /** In order of preference. */
   private static final List<String> NAMES = List.of("docker_gwbridge", "docker0");
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  private final CommandRunner runner;
-
-  public DockerBridge(CommandRunner runner) {
-    this.runner = runner;
-  }
 
   /** Returns the host's address on the bridge, or empty if Docker has not created one yet. */
   public Optional<String> address() {

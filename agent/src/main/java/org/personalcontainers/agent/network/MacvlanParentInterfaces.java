@@ -15,17 +15,9 @@ import org.personalcontainers.core.process.CommandRunner;
  * Lists the network interfaces that can be the parent of a macvlan network, with or without an
  * address.
  */
-public final class MacvlanParentInterfaces {
+public record MacvlanParentInterfaces(NodeFileSystem files, CommandRunner runner) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  private final NodeFileSystem files;
-  private final CommandRunner runner;
-
-  public MacvlanParentInterfaces(NodeFileSystem files, CommandRunner runner) {
-    this.files = files;
-    this.runner = runner;
-  }
 
   /**
    * Returns all names of each interface, because the kernel accepts alternative names too. Returns

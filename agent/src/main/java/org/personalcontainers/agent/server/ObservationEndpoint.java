@@ -21,24 +21,12 @@ import org.personalcontainers.transport.http.ServerResponse;
  * at most the requested maximum age before. A long poll with a hash returns 204 if the status did
  * not change before the timeout.
  */
-public final class ObservationEndpoint {
+public record ObservationEndpoint(
+    FenceStore fenceStore,
+    StatusPoller poller,
+    RevokedKeysFile revokedKeys,
+    AgentAuthorizer authorizer) {
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
-
-  private final FenceStore fenceStore;
-  private final StatusPoller poller;
-  private final RevokedKeysFile revokedKeys;
-  private final AgentAuthorizer authorizer;
-
-  public ObservationEndpoint(
-      FenceStore fenceStore,
-      StatusPoller poller,
-      RevokedKeysFile revokedKeys,
-      AgentAuthorizer authorizer) {
-    this.fenceStore = fenceStore;
-    this.poller = poller;
-    this.revokedKeys = revokedKeys;
-    this.authorizer = authorizer;
-  }
 
   public AgentRoute route() {
     return new AgentRoute(AgentEndpoints.OBSERVE, this::handle);

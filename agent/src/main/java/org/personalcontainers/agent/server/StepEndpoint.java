@@ -15,17 +15,7 @@ import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Runs a step and waits for its result until the request timeout. */
-public final class StepEndpoint {
-  private final JobScheduler jobs;
-  private final MonotonicClock clock;
-  private final Duration timeout;
-
-  public StepEndpoint(JobScheduler jobs, MonotonicClock clock, Duration timeout) {
-    this.jobs = jobs;
-    this.clock = clock;
-    this.timeout = timeout;
-  }
-
+public record StepEndpoint(JobScheduler jobs, MonotonicClock clock, Duration timeout) {
   public AgentRoute route() {
     return new AgentRoute(AgentEndpoints.RUN_STEP, this::handle);
   }

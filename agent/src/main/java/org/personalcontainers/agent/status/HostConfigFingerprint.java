@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * configuration files. It reveals a manual change to a mount, the hosts file or a volume within a
  * second or two, and costs a few dozen stat calls.
  */
-public final class HostConfigFingerprint implements Supplier<Object> {
+public record HostConfigFingerprint(Path root) implements Supplier<Object> {
   private static final List<String> FILES =
       List.of("etc/hosts", "etc/systemd/system", "var/lib/glusterd/glusterd.info");
   private static final List<String> DIRECTORIES =
@@ -28,12 +28,6 @@ public final class HostConfigFingerprint implements Supplier<Object> {
 
   /** Enough for a small cluster. More entries would make the fingerprint expensive. */
   private static final int MAX_ENTRIES = 256;
-
-  private final Path root;
-
-  public HostConfigFingerprint(Path root) {
-    this.root = root;
-  }
 
   @Override
   public Object get() {

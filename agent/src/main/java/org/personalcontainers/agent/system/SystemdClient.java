@@ -10,16 +10,10 @@ import org.personalcontainers.core.process.CommandRunner;
  * Runs systemctl and other commands. A failed command results in an IOException with its error
  * output.
  */
-public final class SystemdClient {
+public record SystemdClient(CommandRunner runner) {
   public static final String UNIT_DIRECTORY = "/etc/systemd/system/";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-  private final CommandRunner runner;
-
-  public SystemdClient(CommandRunner runner) {
-    this.runner = runner;
-  }
 
   /** Enables the unit and reloads systemd. */
   public void enable(String unit) throws IOException {

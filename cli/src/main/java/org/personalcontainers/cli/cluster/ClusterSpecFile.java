@@ -2,6 +2,8 @@ package org.personalcontainers.cli.cluster;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -9,7 +11,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
@@ -42,7 +46,7 @@ final class ClusterSpecFile {
   }
 
   ClusterSpecResult parse() {
-    return ClusterYaml.parse(name, bytes, new SystemNameLookup());
+    return ClusterYaml.parse(name, bytes, ClusterSpecFile::resolveHostName);
   }
 
   /**
@@ -85,5 +89,14 @@ final class ClusterSpecFile {
 
   private static byte[] readBounded(InputStream stream) throws IOException {
     return stream.readNBytes(MAX_BYTES);
+  }
+
+  /** Uses the system resolver, which has its own timeouts. */
+  private static Optional<IpAddress> resolveHostName(String hostName) {
+    try {
+      return Optional.of(new IpAddress(InetAddress.getByName(hostName).getHostAddress()));
+    } catch (UnknownHostException | IllegalArgumentException unknown) {
+      return Optional.empty();
+    }
   }
 }

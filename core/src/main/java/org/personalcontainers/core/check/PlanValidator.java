@@ -2,6 +2,8 @@ package org.personalcontainers.core.check;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.status.NodeStatus;
@@ -45,12 +47,22 @@ public final class PlanValidator {
     new UnmanagedResourceRules(context, violations).check(step);
     new LedgerRules(context, violations).check(step);
     new StorageTlsRules(context, violations).check(step);
-    new ApprovalRules(context, violations).check(step);
+    checkApproval(step);
     new OperationRules(context, violations).check(step);
     new QuorumPreservationRules(context, violations).check(step);
     switch (step) {
       case NodeStep nodeStep -> checkNodeStep(nodeStep);
       case WriteLedger write -> new LedgerEntryRules(context, violations).check(write);
+    }
+  }
+
+  /** Checks that every destructive step has an approval for exactly this step and revision. */
+  private void checkApproval(Step step) {
+    if (step.needsApproval()) {
+      ApprovalId required = ApprovalIds.idFor(step, context.ledger().revision());
+      if (!context.ledger().approvals().contains(required)) {
+        violations.add(PlanInvariant.UNAPPROVED, step, "approval " + required + " is missing");
+      }
     }
   }
 

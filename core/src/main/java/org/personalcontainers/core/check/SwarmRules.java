@@ -214,9 +214,10 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
         && switch (membership) {
           case SwarmMembership.Inactive inactive -> true;
           case SwarmMembership.Member(var id, _, _, _) -> !id.equals(remove.member());
-          case SwarmMembership.Pending pending -> false;
-          case SwarmMembership.ClockSkew clockSkew -> false;
-          case SwarmMembership.RolledBack rolledBack -> false;
+          case SwarmMembership.Pending _,
+              SwarmMembership.ClockSkew _,
+              SwarmMembership.RolledBack _ ->
+              false;
         };
   }
 

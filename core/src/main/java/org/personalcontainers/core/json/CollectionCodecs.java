@@ -79,11 +79,12 @@ final class CollectionCodecs {
       return switch (key) {
         case JsonValue.Text(String text) -> text;
         case JsonValue.Int(long number) -> Long.toString(number);
-        case JsonValue.Decimal other -> throw TypeCodec.typeMismatch("a key", key);
-        case JsonValue.Bool bool -> throw TypeCodec.typeMismatch("a key", key);
-        case JsonValue.Null nullValue -> throw TypeCodec.typeMismatch("a key", key);
-        case JsonValue.Items items -> throw TypeCodec.typeMismatch("a key", key);
-        case JsonValue.Fields fields -> throw TypeCodec.typeMismatch("a key", key);
+        case JsonValue.Decimal _,
+            JsonValue.Bool _,
+            JsonValue.Null _,
+            JsonValue.Items _,
+            JsonValue.Fields _ ->
+            throw TypeCodec.typeMismatch("a key", key);
       };
     }
 

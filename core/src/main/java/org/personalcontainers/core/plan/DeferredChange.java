@@ -69,17 +69,16 @@ public record DeferredChange(PlanSubject subject, Optional<NodeName> node, Reaso
   /** Returns whether further reconcile passes cannot resolve this item without the operator. */
   boolean isFinal() {
     return switch (reason) {
-      case Reason.NeedsApproval approval -> true;
-      case Reason.NeedsOperator operator -> true;
-      case Reason.Advisory advisory -> true;
-      case Reason.Unmanaged unmanaged -> true;
-      case Reason.Unreachable unreachable -> false;
-      case Reason.Unknown unknown -> false;
-      case Reason.Prerequisite prerequisite -> false;
-      case Reason.Queued queued -> false;
-      case Reason.Busy busy -> false;
-      case Reason.InProgress progress -> false;
-      case Reason.Unsafe unsafe -> false;
+      case Reason.NeedsApproval _, Reason.NeedsOperator _, Reason.Advisory _, Reason.Unmanaged _ ->
+          true;
+      case Reason.Unreachable _,
+          Reason.Unknown _,
+          Reason.Prerequisite _,
+          Reason.Queued _,
+          Reason.Busy _,
+          Reason.InProgress _,
+          Reason.Unsafe _ ->
+          false;
     };
   }
 }

@@ -175,9 +175,10 @@ public final class NodeOutageSafetyCheck {
         && switch (reported.get()) {
           case SwarmMembership.Inactive inactive -> true;
           case SwarmMembership.Member member -> !member.id().equals(manager.id());
-          case SwarmMembership.Pending pending -> false;
-          case SwarmMembership.ClockSkew clockSkew -> false;
-          case SwarmMembership.RolledBack rolledBack -> false;
+          case SwarmMembership.Pending _,
+              SwarmMembership.ClockSkew _,
+              SwarmMembership.RolledBack _ ->
+              false;
         };
   }
 

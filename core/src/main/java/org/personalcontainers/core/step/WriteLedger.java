@@ -39,23 +39,26 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.VolumeDeleted deleted -> Impact.SAFE;
       case LedgerEntry.OperationFinished finished -> Impact.SAFE;
       case LedgerEntry.NodeReplaced replaced -> Impact.DISRUPTIVE;
-      case LedgerEntry.SwarmMoved moved -> Impact.DESTRUCTIVE;
-      case LedgerEntry.SwarmAbandoned abandoned -> Impact.DESTRUCTIVE;
-      case LedgerEntry.PeerReplaced replaced -> Impact.DESTRUCTIVE;
-      case LedgerEntry.DirectoryReplaced replaced -> Impact.DESTRUCTIVE;
-      case LedgerEntry.SwarmPending pending -> Impact.SAFE;
-      case LedgerEntry.LostNodeCleared cleared -> Impact.SAFE;
-      case LedgerEntry.SwarmCreated created -> Impact.SAFE;
-      case LedgerEntry.PeerCreated created -> Impact.SAFE;
+      case LedgerEntry.SwarmMoved _,
+          LedgerEntry.SwarmAbandoned _,
+          LedgerEntry.PeerReplaced _,
+          LedgerEntry.DirectoryReplaced _ ->
+          Impact.DESTRUCTIVE;
+      case LedgerEntry.SwarmPending _,
+          LedgerEntry.LostNodeCleared _,
+          LedgerEntry.SwarmCreated _,
+          LedgerEntry.PeerCreated _ ->
+          Impact.SAFE;
       case LedgerEntry.StorageKeyCreated _, LedgerEntry.StorageTlsChanged _ -> Impact.SAFE;
-      case LedgerEntry.RangeAllocated allocated -> Impact.SAFE;
-      case LedgerEntry.VolumePending pending -> Impact.SAFE;
-      case LedgerEntry.VolumeCreated created -> Impact.SAFE;
-      case LedgerEntry.DirectoryPending pending -> Impact.SAFE;
-      case LedgerEntry.DirectoryCreated created -> Impact.SAFE;
-      case LedgerEntry.DirectoryConverted converted -> Impact.SAFE;
-      case LedgerEntry.BrickReplacementPending pending -> Impact.SAFE;
-      case LedgerEntry.BrickReplaced replaced -> Impact.SAFE;
+      case LedgerEntry.RangeAllocated _,
+          LedgerEntry.VolumePending _,
+          LedgerEntry.VolumeCreated _,
+          LedgerEntry.DirectoryPending _,
+          LedgerEntry.DirectoryCreated _,
+          LedgerEntry.DirectoryConverted _,
+          LedgerEntry.BrickReplacementPending _,
+          LedgerEntry.BrickReplaced _ ->
+          Impact.SAFE;
       case LedgerEntry.BrickSetEntry _, LedgerEntry.PeerDetached _ -> Impact.SAFE;
     };
   }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.personalcontainers.agent.executor.StepExecutor;
-import org.personalcontainers.agent.status.SequentialStatusCollector;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.JoinToken;
@@ -22,6 +21,7 @@ import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.lab.sim.world.DiskSnapshot;
 import org.personalcontainers.lab.sim.world.EffectListener;
 import org.personalcontainers.lab.sim.world.Machine;
+import org.personalcontainers.lab.sim.world.SequentialStatusCollector;
 import org.personalcontainers.lab.sim.world.SimDaemon;
 import org.personalcontainers.lab.sim.world.World;
 

@@ -99,9 +99,7 @@ public final class ReconcilerRuntime implements AutoCloseable {
               .filter(bundle -> bundle.content().equals(install.content()))
               .map(StepPayload::of);
       case HostStep.InstallStorageCertificate install -> issuer.issue(install).map(StepPayload::of);
-      case HostStep other -> Optional.of(StepPayload.NONE);
-      case SwarmStep other -> Optional.of(StepPayload.NONE);
-      case StorageStep other -> Optional.of(StepPayload.NONE);
+      case HostStep _, SwarmStep _, StorageStep _ -> Optional.of(StepPayload.NONE);
     };
   }
 

@@ -169,10 +169,11 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
     return switch (context.directoryAt(location)) {
       case DirectoryState.InUse inUse -> true;
       case DirectoryState.Foreign foreign -> true;
-      case DirectoryState.Ready ready -> false;
-      case DirectoryState.Absent absent -> false;
-      case DirectoryState.Unknown unknownState -> false;
-      case DirectoryState.DiskMissing diskMissing -> false;
+      case DirectoryState.Ready _,
+          DirectoryState.Absent _,
+          DirectoryState.Unknown _,
+          DirectoryState.DiskMissing _ ->
+          false;
     };
   }
 

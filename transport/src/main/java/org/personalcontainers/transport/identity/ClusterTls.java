@@ -5,12 +5,15 @@ import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -145,5 +148,62 @@ public final class ClusterTls {
     ExtendedSSLSession extended = (ExtendedSSLSession) session;
     return new TlsChannelBinding(
         extended.exportKeyingMaterialData(LABEL, new byte[0], EXPORTER_BYTES));
+  }
+
+  /** Accepts any certificate. The peer is authenticated after the handshake. */
+  private static final class AnyKeyTrustManager extends ChainTrustManager {
+    private final Optional<X509Certificate> ca;
+
+    AnyKeyTrustManager(Optional<X509Certificate> ca) {
+      this.ca = ca;
+    }
+
+    /** If a server names no CA, a browser asks its user to choose from all their certificates. */
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return ca.stream().toArray(X509Certificate[]::new);
+    }
+
+    @Override
+    void check(X509Certificate[] chain) {
+      // TLS itself verifies that the peer has the private key.
+    }
+  }
+
+  /** Accepts only cluster members that have one of the given roles. */
+  private static final class MemberTrustManager extends ChainTrustManager {
+    private final Optional<PeerAuthenticator> authenticator;
+    private final Set<CertificateRole> roles;
+
+    MemberTrustManager(Optional<PeerAuthenticator> authenticator, Set<CertificateRole> roles) {
+      this.authenticator = authenticator;
+      this.roles = Set.copyOf(roles);
+    }
+
+    @Override
+    void check(X509Certificate[] chain) throws CertificateException {
+      RemotePeer.Certified peer =
+          authenticator
+              .flatMap(current -> current.authenticate(chain[0]))
+              .orElseThrow(
+                  () ->
+                      new CertificateException(
+                          chain[0].getSubjectX500Principal() + " is not a member of this cluster"));
+      if (!roles.contains(peer.role())) {
+        throw new CertificateException(
+            peer.name()
+                + " has role "
+                + label(peer.role())
+                + ", expected "
+                + roles.stream()
+                    .map(MemberTrustManager::label)
+                    .sorted()
+                    .collect(Collectors.joining(" or ")));
+      }
+    }
+
+    private static String label(CertificateRole role) {
+      return role.name().toLowerCase(Locale.ROOT);
+    }
   }
 }

@@ -13,18 +13,12 @@ import java.util.Objects;
  * Looks up group membership in a file such as /etc/group. The file is read on every call, so
  * changes apply without a restart. Groups that exist only in a directory service are not found.
  */
-public final class UnixGroups {
+public record UnixGroups(Path file) {
   /** The group whose members can use pcctl on a node. */
   public static final String OPERATORS = "pcctl";
 
   private static final int MEMBERS_FIELD = 3;
   private static final long MAX_BYTES = 1 << 20;
-
-  private final Path file;
-
-  public UnixGroups(Path file) {
-    this.file = file;
-  }
 
   /** Checks the primary group and the group's member list. An unreadable file has no members. */
   public boolean isMember(RemotePeer.LocalUser user, String group) {

@@ -14,18 +14,8 @@ import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmStatus;
 
 /** Creates Docker networks. An existing network is never modified. */
-public final class DockerNetworkOperations {
-  private final DockerApiClient api;
-  private final Supplier<Fact<SwarmStatus>> cluster;
-  private final UnderlayInterface underlay;
-
-  public DockerNetworkOperations(
-      DockerApiClient api, Supplier<Fact<SwarmStatus>> cluster, UnderlayInterface underlay) {
-    this.api = api;
-    this.cluster = cluster;
-    this.underlay = underlay;
-  }
-
+public record DockerNetworkOperations(
+    DockerApiClient api, Supplier<Fact<SwarmStatus>> cluster, UnderlayInterface underlay) {
   public DaemonResult createRange(MacvlanNodeConfig range) {
     return api.getAndApply(
         "/networks",

@@ -17,18 +17,10 @@ import org.personalcontainers.core.status.SwarmNodeId;
  * Removes a node from the swarm. A drained node is removed even if it is up. Its tasks get a
  * limited time to stop, because the machine may no longer follow the swarm's commands.
  */
-public final class SwarmNodeRemoval {
+public record SwarmNodeRemoval(DockerApiClient api, SwarmNodeId id) {
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Set<String> RUNNING = Set.of("starting", "running");
-
-  private final DockerApiClient api;
-  private final SwarmNodeId id;
-
-  public SwarmNodeRemoval(DockerApiClient api, SwarmNodeId id) {
-    this.api = api;
-    this.id = id;
-  }
 
   public DaemonResult remove() {
     return api.get("/nodes/" + id) instanceof DockerApiResponse.Ok(JsonNode node)

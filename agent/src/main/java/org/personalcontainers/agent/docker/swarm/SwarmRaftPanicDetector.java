@@ -14,7 +14,7 @@ import org.personalcontainers.core.status.SwarmRole;
  * Searches the journal when the Docker daemon does not respond. It detects a swarm manager whose
  * Raft log is missing entries that it had acknowledged. Such a daemon panics at every start.
  */
-public final class SwarmRaftPanicDetector {
+public record SwarmRaftPanicDetector(Path root, CommandRunner runner) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Longer than the interval between two restarts of the daemon. */
@@ -22,14 +22,6 @@ public final class SwarmRaftPanicDetector {
 
   /** A pattern for journalctl --grep. */
   private static final String PANIC_PATTERN = "tocommit.*is out of range";
-
-  private final Path root;
-  private final CommandRunner runner;
-
-  public SwarmRaftPanicDetector(Path root, CommandRunner runner) {
-    this.root = root;
-    this.runner = runner;
-  }
 
   /** Returns the reported membership if it is known. Otherwise checks the journal for the panic. */
   public Fact<SwarmMembership> orDetectPanic(Fact<SwarmMembership> reported) {

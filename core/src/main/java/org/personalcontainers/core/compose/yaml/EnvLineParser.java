@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.VariableName;
@@ -21,6 +22,8 @@ import org.personalcontainers.core.spec.tree.SourcePosition;
 final class EnvLineParser {
   private static final Pattern EXPORT = Pattern.compile("export\\s+");
   private static final Pattern COMMENT = Pattern.compile("\\s#");
+
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(?:[abfnrtv$\"\\\\]|0[0-7]{0,3})");
 
   private final List<String> lines;
   private final ParseContext context;
@@ -122,7 +125,7 @@ final class EnvLineParser {
           case '\'' -> parseQuoted(path, start, offset, '\'').map(VariableValue.Plain::new);
           case '"' ->
               parseQuoted(path, start, offset, '"')
-                  .map(EnvEscapes::expand)
+                  .map(EnvLineParser::expandEscapes)
                   .flatMap(text -> interpolator.interpolate(path, start, text));
           default ->
               interpolator.interpolate(path, start, stripComment(line.substring(valueStart)));
@@ -185,5 +188,34 @@ final class EnvLineParser {
           "unexpected text after the closing quote",
           "put the whole value in one pair of quotes, and start a comment with #");
     }
+  }
+
+  /** Expands the escape sequences in a double-quoted value. Any other backslash is literal. */
+  private static String expandEscapes(String text) {
+    return ESCAPE.matcher(text).replaceAll(EnvLineParser::replacement);
+  }
+
+  private static String replacement(MatchResult found) {
+    String escape = found.group();
+    char character = escape.charAt(1);
+    // An escaped dollar sign must stay literal during interpolation.
+    String replacement =
+        switch (character) {
+          case 'a' -> "\u0007";
+          case 'b' -> "\b";
+          case 'f' -> "\f";
+          case 'n' -> "\n";
+          case 'r' -> "\r";
+          case 't' -> "\t";
+          case 'v' -> "\u000b";
+          case '$' -> "$$";
+          case '0' -> octal(escape.substring(2));
+          default -> String.valueOf(character);
+        };
+    return Matcher.quoteReplacement(replacement);
+  }
+
+  private static String octal(String digits) {
+    return digits.isEmpty() ? "\0" : Character.toString(Integer.parseInt(digits, 8));
   }
 }

@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.personalcontainers.agent.executor.StepExecutor;
-import org.personalcontainers.agent.status.SequentialStatusCollector;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;

@@ -1,17 +1,23 @@
 package org.personalcontainers.manager.cluster.recovery;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.manager.cluster.join.AdmissionRevocation;
 import org.personalcontainers.manager.cluster.membership.FormerManagers;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
@@ -58,7 +64,7 @@ record RecoveredState(
 
   private String yaml() {
     ClusterState old = stateOf(before);
-    return NodeYamlEditor.remove(history().yaml(old), ReducedSpec.without(old.spec(), lost), lost);
+    return NodeYamlEditor.remove(history().yaml(old), reducedSpec(old.spec(), lost), lost);
   }
 
   ClusterState state() {
@@ -115,5 +121,33 @@ record RecoveredState(
       result = result.overwrite(index, AdmissionRevocation.writes(result.all(), node));
     }
     return FormerManagers.dismiss(result, formerMembers, self, index);
+  }
+
+  /**
+   * Derives a valid spec for the nodes that remain. A list that names a lost node falls back to its
+   * default. The storage driver is kept.
+   */
+  private static ClusterSpec reducedSpec(ClusterSpec spec, Set<NodeName> lost) {
+    ClusterSpec reduced = spec.withoutNodes(lost);
+    TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
+    volumes.replaceAll((_, volume) -> without(volume, lost, reduced.nodes().size()));
+    return reduced.toBuilder()
+        .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
+        .build();
+  }
+
+  private static VolumeSpec without(VolumeSpec volume, Set<NodeName> lost, int remaining) {
+    int bricks = volume.replicas() + (volume.arbiter().isPresent() ? 1 : 0);
+    if (bricks <= remaining
+        && Collections.disjoint(volume.nodes(), lost)
+        && volume.arbiter().filter(lost::contains).isEmpty()) {
+      return volume;
+    }
+    int highestOdd = remaining % 2 == 1 ? remaining : remaining - 1;
+    return volume.toBuilder()
+        .replicas(Math.min(bricks, highestOdd))
+        .arbiter(Optional.empty())
+        .nodes(List.of())
+        .build();
   }
 }

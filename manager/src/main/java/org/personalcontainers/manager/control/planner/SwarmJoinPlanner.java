@@ -294,9 +294,8 @@ final class SwarmJoinPlanner {
     return switch (membership) {
       case SwarmMembership.Inactive inactive -> true;
       case SwarmMembership.Member member -> !member.id().equals(id);
-      case SwarmMembership.Pending pending -> false;
-      case SwarmMembership.ClockSkew clockSkew -> false;
-      case SwarmMembership.RolledBack rolledBack -> false;
+      case SwarmMembership.Pending _, SwarmMembership.ClockSkew _, SwarmMembership.RolledBack _ ->
+          false;
     };
   }
 

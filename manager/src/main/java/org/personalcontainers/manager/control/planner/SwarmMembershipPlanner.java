@@ -1,7 +1,9 @@
 package org.personalcontainers.manager.control.planner;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
@@ -10,8 +12,11 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmId;
@@ -25,6 +30,12 @@ final class SwarmMembershipPlanner implements ResourcePlanner {
 
   /** How long a node can be unreachable during a normal reboot. */
   private static final Duration REBOOT_TIMEOUT = Duration.ofMinutes(3);
+
+  /** Ranges that are rare on home networks and that Docker's local bridge networks use last. */
+  private static final List<Subnet> FALLBACK_POOLS =
+      Stream.of("172.28.0.0/14", "172.24.0.0/14", "192.168.128.0/17", "10.128.0.0/9", "10.0.0.0/9")
+          .map(Subnet::parse)
+          .toList();
 
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
@@ -157,10 +168,33 @@ final class SwarmMembershipPlanner implements ResourcePlanner {
       builder.addWaiting(SUBJECT, spec.name(), blocker.get());
       return;
     }
-    DefaultAddressPool.choose(input.spec())
+    defaultAddressPool(input.spec())
         .ifPresentOrElse(
             pool ->
                 builder.add(SUBJECT, new SwarmStep.InitSwarm(spec.name(), spec.address(), pool)),
             () -> builder.addWaiting(SUBJECT, spec.name(), noPool()));
+  }
+
+  /**
+   * Chooses the swarm's default address pool, from which networks without a subnet get theirs. It
+   * is chosen once, when the swarm is initialized. / Returns Docker's default pool, or the first
+   * fallback that overlaps no node address and no network in the spec. /
+   */
+  private static Optional<Subnet> defaultAddressPool(ClusterSpec spec) {
+    return Stream.concat(Stream.of(SwarmStep.InitSwarm.DEFAULT_POOL), FALLBACK_POOLS.stream())
+        .filter(pool -> isFree(spec, pool))
+        .findFirst();
+  }
+
+  private static boolean isFree(ClusterSpec spec, Subnet pool) {
+    return spec.nodes().values().stream().noneMatch(node -> pool.contains(node.address()))
+        && spec.networks().values().stream().noneMatch(network -> overlaps(network, pool));
+  }
+
+  private static boolean overlaps(NetworkSpec network, Subnet pool) {
+    return switch (network) {
+      case NetworkSpec.Overlay overlay -> overlay.subnet().filter(pool::overlaps).isPresent();
+      case NetworkSpec.Macvlan macvlan -> pool.overlaps(macvlan.subnet());
+    };
   }
 }

@@ -15,6 +15,9 @@ import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
@@ -27,6 +30,7 @@ import org.personalcontainers.manager.control.reconciler.ReconcileListener;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.reconciler.RetryingStepTracker;
 import org.personalcontainers.manager.store.events.EventLog;
+import org.personalcontainers.manager.store.events.EventSink;
 import org.personalcontainers.manager.store.events.LeadershipEvents;
 
 /**
@@ -157,7 +161,7 @@ public final class ReconcileRecorder implements ReconcileListener {
     lastPass()
         .map(last -> last.state().ledger().operations())
         .ifPresent(
-            before -> OperationEvents.record(before, pass.state().ledger().operations(), eventLog));
+            before -> recordOperationEvents(before, pass.state().ledger().operations(), eventLog));
     pruneToPlan(pass);
     if (pass.plan().steps().isEmpty()) {
       leadership.onReconciling();
@@ -351,5 +355,33 @@ public final class ReconcileRecorder implements ReconcileListener {
           message.equals(lastStuck.put(step, message));
       case StepResult.Stale stale -> false;
     };
+  }
+
+  /** Records the operations that planners start and end. API handlers record their own changes. */
+  private static void recordOperationEvents(Operations before, Operations after, EventSink events) {
+    for (Operation operation : after.all()) {
+      Optional<Operation> earlier = before.get(operation.id());
+      EventSubject subject = EventSubject.Kind.OPERATION.named(operation.id());
+      String description = operation.task().description();
+      if (earlier.isEmpty() && operation.requestedBy().equals(Operation.SPEC)) {
+        events.record(EventType.OPERATION_STARTED, subject, "started: " + description);
+      }
+      if (earlier.map(Operation::isRunning).orElse(true)) {
+        String text = description + operation.message().map(": "::concat).orElse("");
+        switch (operation.state()) {
+          case SUCCEEDED ->
+              events.record(EventType.OPERATION_SUCCEEDED, subject, "succeeded: " + text);
+          case FAILED -> events.record(EventType.OPERATION_FAILED, subject, "failed: " + text);
+          case RUNNING, CANCELED -> {}
+        }
+        if (operation.state() == Operation.State.SUCCEEDED
+            && operation.task() instanceof OperationTask.ReplaceNode task) {
+          events.record(
+              EventType.NODE_REMOVED,
+              EventSubject.node(task.oldNode()),
+              "removed; replaced by " + task.newNode());
+        }
+      }
+    }
   }
 }

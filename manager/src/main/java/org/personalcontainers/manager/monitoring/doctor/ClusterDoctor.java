@@ -1,8 +1,11 @@
 package org.personalcontainers.manager.monitoring.doctor;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.doctor.DiagnosticCheck;
 import org.personalcontainers.core.doctor.DiagnosticReport;
 import org.personalcontainers.core.doctor.DiagnosticRequest;
@@ -37,22 +41,23 @@ import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.certificates.RequiredCertificates;
+import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** Runs the diagnostics from this manager's copy of the state, so it needs no quorum. */
-public final class ClusterDoctor {
+public record ClusterDoctor(ApiContext context) {
   /** Longer than an agent needs, and shorter than pcctl waits. */
   private static final Duration TIMEOUT = Duration.ofSeconds(33);
 
   private static final int THREADS = 8;
 
-  private final ApiContext context;
-
-  public ClusterDoctor(ApiContext context) {
-    this.context = context;
-  }
+  /** Short variables that are not marked as secret are usually numbers, flags or versions. */
+  private static final int MIN_PLAIN_LENGTH = 8;
 
   public DiagnosticReport run() {
     ClusterState state = context.state();
@@ -197,6 +202,30 @@ public final class ClusterDoctor {
   }
 
   private SupportFiles redact(Map<String, String> files) {
-    return StoredSecrets.redactor(context.state(), context.cluster().documents()).redact(files);
+    return secretRedactor(context.state(), context.cluster().documents()).redact(files);
+  }
+
+  /** Finds the values in the store that a support bundle must not contain. */
+  private static SecretRedactor secretRedactor(
+      ClusterState state, SortedMap<DocumentName, StoredDocument> documents) {
+    List<String> secrets = new ArrayList<>();
+    List<String> plain = new ArrayList<>();
+    new SecretRepository(documents)
+        .all().values().stream()
+            .flatMap(stored -> stored.record().stream())
+            .forEach(
+                secret ->
+                    secrets.add(new String(Base64.getDecoder().decode(secret.value()), UTF_8)));
+    RegistryLoginRecord.credentials(documents)
+        .forEach(login -> secrets.addAll(List.of(login.password(), login.basicAuth())));
+    state.spec().stacks().values().forEach(stack -> plain.addAll(stack.settings().values()));
+    state.stacks().keySet().stream()
+        .flatMap(stack -> new StackRepository(documents).revisions(stack).stream())
+        .flatMap(revision -> revision.variables().stream())
+        .flatMap(variables -> variables.values().stream())
+        .forEach(
+            value -> (value instanceof VariableValue.Secret ? secrets : plain).add(value.reveal()));
+    plain.stream().filter(value -> value.length() >= MIN_PLAIN_LENGTH).forEach(secrets::add);
+    return new SecretRedactor(secrets);
   }
 }

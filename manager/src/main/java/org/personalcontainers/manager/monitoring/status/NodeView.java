@@ -22,6 +22,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
@@ -197,7 +198,7 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
                     status.pool().map(pool -> pool.peers().size()),
                     status.bricks().map(NodeView::bricks),
                     status.mounts().map(this::mounts),
-                    status.machine().ifKnown().map(MachineView::of),
+                    status.machine().ifKnown().map(NodeView::machineDetails),
                     status.host().flatMap(HostStatus::unmounted),
                     status.networks().map(networks -> List.copyOf(networks.keySet()))));
   }
@@ -218,5 +219,21 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
     mounts.forEach(
         (path, mount) -> all.add(new NodeDetails.Mount(path, volumes.state(path, mount))));
     return all;
+  }
+
+  /** Builds the API representation of a node's hardware and OS. */
+  private static NodeDetails.Machine machineDetails(MachineStatus machine) {
+    List<NodeDetails.Disk> disks = new ArrayList<>();
+    machine
+        .disks()
+        .forEach((path, disk) -> disks.add(new NodeDetails.Disk(path, disk.size(), disk.used())));
+    return new NodeDetails.Machine(
+        machine.memory(),
+        machine.limits(),
+        machine.missingModules(),
+        machine.clock(),
+        disks,
+        machine.addresses(),
+        machine.nameServers());
   }
 }

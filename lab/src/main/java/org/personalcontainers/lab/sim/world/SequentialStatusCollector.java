@@ -1,4 +1,4 @@
-package org.personalcontainers.agent.status;
+package org.personalcontainers.lab.sim.world;
 
 import java.util.Optional;
 import org.personalcontainers.core.port.DockerDaemon;
