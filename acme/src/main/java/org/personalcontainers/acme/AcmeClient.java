@@ -1,25 +1,33 @@
 package org.personalcontainers.acme;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
+import java.security.KeyStore;
 import java.security.PublicKey;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECPoint;
 import java.security.spec.ECPublicKeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.jce.ECNamedCurveTable;
 import org.personalcontainers.acme.dns.ExceptionMessages;
 import org.personalcontainers.core.acme.AcmeRequest;
@@ -27,6 +35,7 @@ import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.acme.SolverConfig;
 import org.personalcontainers.core.cert.ChallengeToken;
 import org.personalcontainers.core.cert.PrivateKeyPem;
+import org.personalcontainers.core.spec.CaCertificate;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Login;
@@ -59,7 +68,7 @@ final class AcmeClient {
 
   static AcmeResponse handle(AcmeRequest request) {
     try {
-      AcmeTrustStore.install(request.account().ca());
+      trust(request.account().ca());
       AcmeClient client = new AcmeClient(login(request.account()));
       return switch (request) {
         case AcmeRequest.CreateOrder create -> client.createOrder(create);
@@ -217,5 +226,45 @@ final class AcmeClient {
     ECPoint affine =
         new ECPoint(point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());
     return keys.generatePublic(new ECPublicKeySpec(affine, key.getParams()));
+  }
+
+  /**
+   * Configures which CAs this process trusts for HTTPS. Trusts the given CA in addition to the
+   * system's CAs.
+   */
+  private static void trust(Optional<CaCertificate> ca)
+      throws GeneralSecurityException, IOException {
+    if (ca.isPresent()) {
+      TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+      factory.init(store(ca.get()));
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, factory.getTrustManagers(), null);
+      SSLContext.setDefault(context);
+    }
+  }
+
+  private static KeyStore store(CaCertificate ca) throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    int number = 0;
+    for (X509Certificate certificate : systemCertificates()) {
+      store.setCertificateEntry("system" + number++, certificate);
+    }
+    byte[] pem = ca.value().getBytes(StandardCharsets.US_ASCII);
+    store.setCertificateEntry(
+        "configured",
+        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem)));
+    return store;
+  }
+
+  private static X509Certificate[] systemCertificates() throws GeneralSecurityException {
+    TrustManagerFactory system = TrustManagerFactory.getInstance("PKIX");
+    system.init((KeyStore) null);
+    return Arrays.stream(system.getTrustManagers())
+        .filter(X509TrustManager.class::isInstance)
+        .map(X509TrustManager.class::cast)
+        .findFirst()
+        .orElseThrow()
+        .getAcceptedIssuers();
   }
 }

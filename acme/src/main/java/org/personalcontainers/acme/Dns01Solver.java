@@ -20,23 +20,12 @@ import org.shredzone.acme4j.exception.AcmeException;
 /**
  * Solves DNS-01 challenges: publishes the TXT records and removes them after the ACME server has
  * validated them.
+ *
+ * @param timeout how long to wait for a change to reach the zone's name servers
  */
-final class Dns01Solver {
+record Dns01Solver(WritableZone zone, Duration timeout) {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final long POLL_MILLIS = 1_000;
-
-  private final WritableZone zone;
-  private final Duration timeout;
-
-  /**
-   * Creates a solver for one zone.
-   *
-   * @param timeout how long to wait for a change to reach the zone's name servers
-   */
-  Dns01Solver(WritableZone zone, Duration timeout) {
-    this.zone = zone;
-    this.timeout = timeout;
-  }
 
   static Dns01Solver of(SolverConfig.Dns config) throws IOException {
     return new Dns01Solver(WritableZoneFactory.of(config), TIMEOUT);

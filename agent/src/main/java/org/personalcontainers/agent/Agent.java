@@ -3,9 +3,7 @@ package org.personalcontainers.agent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -88,7 +86,6 @@ import org.personalcontainers.transport.agent.AgentInfo;
 import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
-import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.identity.UnixGroups;
@@ -192,7 +189,7 @@ final class Agent implements AutoCloseable {
     AgentRouter router =
         createRouter(
             new AgentAuthorizer(new UnixGroups(paths.groupFile()), revokedKeys::keys), manager);
-    this.socketServer = listenOnSocket(router);
+    this.socketServer = BoundedHttpServer.forOperators(paths.socket(), router);
     this.socketProxy = openSocketProxy(log);
     this.tlsServer =
         BoundedHttpServer.tls(
@@ -293,18 +290,6 @@ final class Agent implements AutoCloseable {
     if (host.refreshInternalIngress()) {
       wake();
     }
-  }
-
-  private BoundedHttpServer listenOnSocket(RequestHandler router) throws IOException {
-    Files.createDirectories(paths.socketDirectory());
-    BoundedHttpServer server =
-        BoundedHttpServer.unix(
-            paths.socket(),
-            PosixFilePermissions.fromString("rw-rw----"),
-            ServerLimits.forDaemon(),
-            router);
-    UnixGroups.grantToOperators(paths.socket());
-    return server;
   }
 
   private static void refreshHostConfig(LinuxHost host, Consumer<String> log) {

@@ -6,26 +6,44 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.StepRequest;
+import org.personalcontainers.core.ledger.ClusterId;
+import org.personalcontainers.core.port.GlusterDaemon;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.disk.FileTrees;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
+import org.personalcontainers.transport.http.ExpectedPeer;
 import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.identity.CertificatePemCodec;
+import org.personalcontainers.transport.identity.CertificateRole;
+import org.personalcontainers.transport.identity.ClusterCa;
+import org.personalcontainers.transport.identity.ClusterTls;
+import org.personalcontainers.transport.identity.TlsIdentity;
+import org.personalcontainers.transport.join.AddressedAdmission;
+import org.personalcontainers.transport.join.JoinAdmission;
 import org.personalcontainers.transport.join.JoinCandidate;
+import org.personalcontainers.transport.join.NodePublicKey;
 
 /**
  * The training run that builds the JVM's AOT cache. It runs the agent as a cluster member in a
@@ -144,5 +162,103 @@ public final class AgentAotTraining {
 
   private static ServerResponse json(String text) {
     return ServerResponse.json(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * A stub gluster command for the AOT training run. It reports a pool with one peer and one
+   * volume.
+   */
+  private static final class AotTrainingGlusterCli implements CommandRunner {
+    private static final String SELF = "00000000-0000-4000-8000-000000000001";
+
+    private static final String POOL =
+        """
+      <peerStatus><peer>
+        <uuid>%s</uuid><hostname>localhost</hostname><connected>1</connected>
+      </peer></peerStatus>
+      """
+            .formatted(SELF);
+
+    private static final String INFO =
+        """
+      <volInfo><volumes><volume>
+        <name>dockerdir</name><id>00000000-0000-4000-8000-000000000002</id>
+        <status>1</status><replicaCount>1</replicaCount><arbiterCount>0</arbiterCount>
+        <bricks><brick><name>one:/brick</name><hostUuid>%s</hostUuid></brick></bricks>
+        <options><option><name>nfs.disable</name><value>on</value></option></options>
+      </volume></volumes></volInfo>
+      """
+            .formatted(SELF);
+
+    private static final String STATUS =
+        """
+      <volStatus><volumes><volume>
+        <volName>dockerdir</volName>
+        <node><path>/brick</path><peerid>%s</peerid><status>1</status><pid>1</pid></node>
+      </volume></volumes></volStatus>
+      """
+            .formatted(SELF);
+
+    /** Reads the pool and the volumes through the real parser. Throws if parsing fails. */
+    static void exercise(NodeName node) {
+      GlusterDaemon gluster =
+          new GlusterCliAdapter(node, new AotTrainingGlusterCli(), Duration.ZERO);
+      if (!(gluster.pool() instanceof Fact.Known<?>)
+          || !(gluster.volumes() instanceof Fact.Known<?>)) {
+        throw new IllegalStateException(gluster.pool() + ", " + gluster.volumes());
+      }
+    }
+
+    @Override
+    public Result run(Duration timeout, List<String> arguments, String input) {
+      String body =
+          switch (arguments.getLast()) {
+            case "list" -> POOL;
+            case "info" -> INFO;
+            default -> STATUS;
+          };
+      String output = "<?xml version=\"1.0\"?><cliOutput><opRet>0</opRet>" + body + "</cliOutput>";
+      return new Exited(0, output, "");
+    }
+  }
+
+  /**
+   * A stub manager of a one-node cluster for the AOT training run. It admits the agent and connects
+   * to it.
+   */
+  private static final class AotTrainingStubManager {
+    private final ClusterCa ca = ClusterCa.create(new ClusterId("aot-training"));
+    private final NodeName node;
+
+    AotTrainingStubManager(NodeName node) {
+      this.node = node;
+    }
+
+    AddressedAdmission admission(NodePublicKey key) {
+      JoinAdmission admission =
+          new JoinAdmission(
+              new ClusterName("aot-training"),
+              ca.cluster(),
+              node,
+              CertificatePemCodec.encode(issueCertificate(key.key(), CertificateRole.AGENT)),
+              CertificatePemCodec.encode(ca.certificate()),
+              Optional.empty());
+      return new AddressedAdmission(key.fingerprint(), admission);
+    }
+
+    private X509Certificate issueCertificate(PublicKey key, CertificateRole role) {
+      return ca.issue(key, role, node.value(), ClusterCa.NO_EXPIRY);
+    }
+
+    BoundedHttpClient connect(InetSocketAddress address) {
+      TlsIdentity unadmitted = TlsIdentity.selfSigned(node.value());
+      TlsIdentity self =
+          unadmitted.withCertificate(
+              issueCertificate(unadmitted.publicKey(), CertificateRole.MANAGER), ca.certificate());
+      return BoundedHttpClient.tls(
+          address,
+          () -> ClusterTls.of(self),
+          new ExpectedPeer.Member(CertificateRole.AGENT, node.value()));
+    }
   }
 }

@@ -19,17 +19,9 @@ import picocli.CommandLine.Model.OptionSpec;
  * last argument is the incomplete one. It prints one candidate per line, optionally followed by a
  * tab and a description. The line {@code :files} requests file names from the shell.
  */
-final class ShellCompleter {
+record ShellCompleter(CliConsole console, String current) {
   static final String COMMAND = "__complete";
   private static final String FILES = ":files";
-
-  private final CliConsole console;
-  private final String current;
-
-  private ShellCompleter(CliConsole console, String current) {
-    this.console = console;
-    this.current = current;
-  }
 
   static void run(List<String> args, CliConsole console) {
     if (!args.isEmpty()) {

@@ -73,9 +73,9 @@ final class ClusterBootstrapTest {
     missing =
         List.of(
             new BootstrapMessages.MissingNode(
-                "192.0.2.13", BootstrapMessages.MissingReason.UNREACHABLE),
+                "192.0.2.13", BootstrapMessages.MissingReason.UNREACHABLE, Optional.empty()),
             new BootstrapMessages.MissingNode(
-                "pi4.local", BootstrapMessages.MissingReason.REACHABLE));
+                "pi4.local", BootstrapMessages.MissingReason.REACHABLE, Optional.empty()));
     CliResult result = run("n\n", "cluster", "bootstrap");
     String expected =
         """
@@ -95,7 +95,7 @@ final class ClusterBootstrapTest {
     missing =
         List.of(
             new BootstrapMessages.MissingNode(
-                "192.0.2.13", BootstrapMessages.MissingReason.NOT_A_CONTACT));
+                "192.0.2.13", BootstrapMessages.MissingReason.NOT_A_CONTACT, Optional.empty()));
     CliResult result = run("n\n", "cluster", "bootstrap");
     String advice =
         """
@@ -126,7 +126,7 @@ final class ClusterBootstrapTest {
     missing =
         List.of(
             new BootstrapMessages.MissingNode(
-                "192.0.2.13", BootstrapMessages.MissingReason.REACHABLE));
+                "192.0.2.13", BootstrapMessages.MissingReason.REACHABLE, Optional.empty()));
     CliResult dryRun = run("", "cluster", "bootstrap", "--dry-run", "--output", "json");
     byte[] json = dryRun.out().getBytes(StandardCharsets.UTF_8);
     assertEquals(missing, JsonCodec.of(BootstrapMessages.Preview.class).read(json).missing());

@@ -35,7 +35,8 @@ final class StackStopStartTest extends ShopStackFixture {
     DesiredStack.Running before =
         assertInstanceOf(DesiredStack.Running.class, desiredStack().orElseThrow());
     assertSuccess(fixture.run("stack", "stop", "shop"));
-    assertEquals(Optional.of(new DesiredStack.Stopped(before.content())), desiredStack());
+    assertEquals(
+        Optional.of(new DesiredStack.Stopped(before.content(), Optional.empty())), desiredStack());
     assertTrue(shopRow().matches("shop +Stopped +0/1 .*"), shopRow());
     assertTrue(cluster.lastPass().orElseThrow().plan().steps().isEmpty());
     CliResult again = fixture.run("stack", "stop", "shop");

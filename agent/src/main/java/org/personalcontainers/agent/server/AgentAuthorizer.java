@@ -8,25 +8,16 @@ import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.RevokedKeys;
 import org.personalcontainers.transport.identity.UnixGroups;
 
-/** Determines the permissions of a client from its certificate or Unix user. */
-public final class AgentAuthorizer {
+/**
+ * Determines the permissions of a client from its certificate or Unix user.
+ *
+ * @param revokedKeys the revoked keys, which get no permissions
+ */
+public record AgentAuthorizer(UnixGroups groups, Supplier<RevokedKeys> revokedKeys) {
   private static final String ROOT_USER = "root";
 
   /** The Unix user of the manager on the same node. */
   private static final String MANAGER_USER = "pc-manager";
-
-  private final UnixGroups groups;
-  private final Supplier<RevokedKeys> revokedKeys;
-
-  /**
-   * Creates an authorizer.
-   *
-   * @param revokedKeys the revoked keys, which get no permissions
-   */
-  public AgentAuthorizer(UnixGroups groups, Supplier<RevokedKeys> revokedKeys) {
-    this.groups = groups;
-    this.revokedKeys = revokedKeys;
-  }
 
   /** The operations that a client can be allowed to perform. */
   public enum Permission {

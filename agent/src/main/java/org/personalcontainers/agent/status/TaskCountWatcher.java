@@ -7,8 +7,10 @@ import java.util.function.Supplier;
  * Polls the task counts while services are converging, and wakes the status poller when they
  * change. Swarm sends no events for tasks on other nodes. A count costs one API request, whereas a
  * full observation starts several processes.
+ *
+ * @param taskCounts returns the task counts; results are compared with equals
  */
-public final class TaskCountWatcher {
+public record TaskCountWatcher(StatusPoller poller, Supplier<?> taskCounts) {
   private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
 
@@ -23,19 +25,6 @@ public final class TaskCountWatcher {
    * starts.
    */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
-
-  private final StatusPoller poller;
-  private final Supplier<?> taskCounts;
-
-  /**
-   * Creates a watcher.
-   *
-   * @param taskCounts returns the task counts; results are compared with equals
-   */
-  public TaskCountWatcher(StatusPoller poller, Supplier<?> taskCounts) {
-    this.poller = poller;
-    this.taskCounts = taskCounts;
-  }
 
   /** Runs until the thread is interrupted. */
   public void run() {

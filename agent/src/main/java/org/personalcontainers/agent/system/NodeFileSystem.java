@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.personalcontainers.transport.disk.FileStorage;
 
 /**
  * Reads and writes files below the node's root directory. Writes are atomic, and are on disk when
@@ -179,7 +180,7 @@ public final class NodeFileSystem {
   private static void replace(Path file, Path temporary) throws IOException {
     Files.move(
         temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    sync(Objects.requireNonNull(file.getParent()));
+    FileStorage.local().syncDirectory(Objects.requireNonNull(file.getParent()));
   }
 
   public void createDirectories(String path) throws IOException {
@@ -213,26 +214,20 @@ public final class NodeFileSystem {
         throw e;
       }
     }
-    sync(directory);
-    sync(parent);
+    FileStorage.local().syncDirectory(directory);
+    FileStorage.local().syncDirectory(parent);
   }
 
   /** Deletes the file if it exists. The deletion is on disk when the call returns. */
   public void remove(String path) throws IOException {
     Path file = resolve(path);
     if (Files.deleteIfExists(file)) {
-      sync(Objects.requireNonNull(file.getParent()));
+      FileStorage.local().syncDirectory(Objects.requireNonNull(file.getParent()));
     }
   }
 
   /** Syncs the metadata and entries of a directory that another process changed. */
   public void syncDirectory(String directory) throws IOException {
-    sync(resolve(directory));
-  }
-
-  private static void sync(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    FileStorage.local().syncDirectory(resolve(directory));
   }
 }

@@ -213,9 +213,9 @@ class LocalJoinEndpointsTest {
     assertEquals(
         List.of(
             new BootstrapMessages.MissingNode(
-                "203.0.113.11", BootstrapMessages.MissingReason.UNREACHABLE),
+                "203.0.113.11", BootstrapMessages.MissingReason.UNREACHABLE, Optional.empty()),
             new BootstrapMessages.MissingNode(
-                "pi3.local", BootstrapMessages.MissingReason.REACHABLE)),
+                "pi3.local", BootstrapMessages.MissingReason.REACHABLE, Optional.empty())),
         missingNodes("pi1.local", "203.0.113.11", "pi3.local"));
   }
 
@@ -238,7 +238,7 @@ class LocalJoinEndpointsTest {
   void expectsNoNodesWhenJoinFileOmitsThisNode() throws Exception {
     BootstrapMessages.MissingNode pi2 =
         new BootstrapMessages.MissingNode(
-            "pi2.local", BootstrapMessages.MissingReason.NOT_A_CONTACT);
+            "pi2.local", BootstrapMessages.MissingReason.NOT_A_CONTACT, Optional.empty());
     assertEquals(List.of(pi2), missingNodes("pi2.local"));
     serverKeys.put(AgentAddress.parse("pi2.local"), FakeJoinNetwork.newKey());
     assertEquals(List.of(pi2), missingNodes("pi2.local"));
@@ -246,7 +246,7 @@ class LocalJoinEndpointsTest {
     assertEquals(
         List.of(
             new BootstrapMessages.MissingNode(
-                "pi2.local", BootstrapMessages.MissingReason.REACHABLE)),
+                "pi2.local", BootstrapMessages.MissingReason.REACHABLE, Optional.empty())),
         missingNodes("pi2.local"));
   }
 }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
+import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
@@ -33,12 +33,7 @@ import picocli.CommandLine.ParseResult;
 /** Sets the value of a secret and waits until the stacks that use it are running again. */
 record SecretChangeFlow(ApiClient client, ParseResult args, CliConsole console) {
   static CommandSpec helpPage(String synopsis, List<String> description, List<String> examples) {
-    return SecretInput.addOptions(HelpPage.of(synopsis, description, examples))
-        .addOption(CliOptions.yes())
-        .addOption(CliOptions.dryRun())
-        .addOption(CliOptions.noWait())
-        .addOption(OutputFormat.option())
-        .addOption(EndpointResolver.option())
+    return SecretInput.addOptions(SpecChangeFlow.helpPage(synopsis, description, examples))
         .addPositional(
             CliOptions.positional(
                 0, "1", "NAME", "Secret name: letters and digits, with . - or _ between them"));

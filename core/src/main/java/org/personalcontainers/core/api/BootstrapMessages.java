@@ -78,11 +78,7 @@ public final class BootstrapMessages {
    * @param detail why the node will not send one without manual action, if known, such as a
    *     different join key
    */
-  public record MissingNode(String contact, MissingReason reason, Optional<String> detail) {
-    public MissingNode(String contact, MissingReason reason) {
-      this(contact, reason, Optional.empty());
-    }
-  }
+  public record MissingNode(String contact, MissingReason reason, Optional<String> detail) {}
 
   /** Why a node is missing, as far as the local node can determine. */
   public enum MissingReason {

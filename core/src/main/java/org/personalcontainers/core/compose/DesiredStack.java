@@ -95,12 +95,7 @@ public sealed interface DesiredStack {
    * @param content the hash of the revision to run when the stack is started
    * @param settings the hash of its settings in cluster.yml at deployment, if it had any
    */
-  record Stopped(ContentHash content, Optional<ContentHash> settings) implements DesiredStack {
-    /** For a stack without settings in cluster.yml. */
-    public Stopped(ContentHash content) {
-      this(content, Optional.empty());
-    }
-  }
+  record Stopped(ContentHash content, Optional<ContentHash> settings) implements DesiredStack {}
 
   /** An operator has removed the stack. */
   record Removed() implements DesiredStack {}

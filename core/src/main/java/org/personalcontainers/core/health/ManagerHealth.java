@@ -16,8 +16,4 @@ public record ManagerHealth(
     String version,
     Optional<NodeName> leader,
     boolean raftLogDamaged,
-    Optional<StateVersion> newestState) {
-  public ManagerHealth(String version, Optional<NodeName> leader, boolean raftLogDamaged) {
-    this(version, leader, raftLogDamaged, Optional.empty());
-  }
-}
+    Optional<StateVersion> newestState) {}

@@ -10,7 +10,6 @@ import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.image.RegistryRequest;
-import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.step.Fence;
@@ -40,10 +39,6 @@ public final class AgentProtocol {
 
   public static byte[] write(StepResult result) {
     return bytes(tree(StepResult.class, result));
-  }
-
-  public static byte[] write(Ledger ledger) {
-    return JsonCodec.stored(Ledger.class).write(ledger);
   }
 
   public static byte[] write(ClusterSpec spec) {
@@ -174,14 +169,6 @@ public final class AgentProtocol {
     } catch (UnknownVariantException e) {
       return new StepResult.Retry("the agent is newer than this manager: " + e.getMessage());
     }
-  }
-
-  /**
-   * Decodes a ledger. An unsupported format is an error, because a partial ledger is worse than
-   * none.
-   */
-  public static Ledger readLedger(byte[] utf8) {
-    return JsonCodec.stored(Ledger.class).read(utf8);
   }
 
   public static ClusterSpec readSpec(byte[] utf8) {

@@ -1,7 +1,6 @@
 package org.personalcontainers.core.plan;
 
 import java.util.Optional;
-import java.util.StringJoiner;
 import org.personalcontainers.core.operation.OperationProgress;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.step.Step;
@@ -9,18 +8,6 @@ import org.personalcontainers.core.step.Step;
 /** Formats a plan as text. */
 public final class PlanFormatter {
   private PlanFormatter() {}
-
-  /** Returns one line for each step and each waiting item, or an empty string if there are none. */
-  public static String format(Plan plan) {
-    StringJoiner lines = new StringJoiner("\n", "", "\n").setEmptyValue("");
-    for (Step step : plan.steps()) {
-      lines.add("do    " + step.description());
-    }
-    for (DeferredChange waiting : plan.waiting()) {
-      lines.add("wait  " + format(waiting));
-    }
-    return lines.toString();
-  }
 
   public static String format(DeferredChange waiting) {
     return message(waiting) + remedy(waiting.reason()).map("; "::concat).orElse("");

@@ -30,15 +30,6 @@ public sealed interface NetworkSpec {
       @StoredDefault("{}") SortedMap<SettingName, IpAddress> addresses,
       Optional<NetworkName> config)
       implements NetworkSpec {
-    public Macvlan(
-        NetworkName name,
-        Subnet subnet,
-        IpAddress gateway,
-        InterfaceName parent,
-        Subnet pool,
-        SortedMap<SettingName, IpAddress> addresses) {
-      this(name, subnet, gateway, parent, pool, addresses, Optional.empty());
-    }
 
     public Macvlan {
       addresses = SortedCopies.copy(addresses);

@@ -229,9 +229,6 @@ public sealed interface HostStep extends NodeStep {
    * @param inUse the present GID, if containers from before an adoption may use it to reach Docker
    */
   record SetDockerGid(NodeName node, GroupId gid, Optional<GroupId> inUse) implements HostStep {
-    public SetDockerGid(NodeName node, GroupId gid) {
-      this(node, gid, Optional.empty());
-    }
 
     @Override
     public Impact impact() {

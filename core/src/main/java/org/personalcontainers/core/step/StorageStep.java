@@ -369,15 +369,6 @@ public sealed interface StorageStep extends NodeStep {
       ReplaceBrick.Loss loss,
       Optional<SortedMap<NodeName, PeerId>> formerPeers)
       implements PoolStep {
-    public ReplaceBrick(
-        NodeName node,
-        VolumeName volume,
-        VolumeId expected,
-        BrickLocation oldBrick,
-        BrickLocation newBrick,
-        ReplaceBrick.Loss loss) {
-      this(node, volume, expected, oldBrick, newBrick, loss, Optional.empty());
-    }
 
     /** The data that is lost with the old brick. */
     public enum Loss {
@@ -477,15 +468,6 @@ public sealed interface StorageStep extends NodeStep {
       RemoveBricks.Loss loss,
       Optional<SortedMap<NodeName, PeerId>> formerPeers)
       implements PoolStep {
-    public RemoveBricks(
-        NodeName node,
-        VolumeName volume,
-        VolumeId expected,
-        List<BrickLocation> bricks,
-        int replicas,
-        RemoveBricks.Loss loss) {
-      this(node, volume, expected, bricks, replicas, loss, Optional.empty());
-    }
 
     public RemoveBricks {
       bricks = List.copyOf(bricks);

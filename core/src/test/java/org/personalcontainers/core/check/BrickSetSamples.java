@@ -12,6 +12,7 @@ import static org.personalcontainers.core.check.ClusterFixture.peer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.status.Brick;
@@ -56,7 +57,7 @@ final class BrickSetSamples {
   }
 
   private static Step remove(int replicas, Loss loss) {
-    return new StorageStep.RemoveBricks(PI1, DOCKER, VOLUME, OLD, replicas, loss);
+    return new StorageStep.RemoveBricks(PI1, DOCKER, VOLUME, OLD, replicas, loss, Optional.empty());
   }
 
   private static ClusterFixture reporting(GlusterVolume volume) {

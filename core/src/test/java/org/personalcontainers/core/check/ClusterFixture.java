@@ -221,7 +221,8 @@ final class ClusterFixture {
             new IpAddress("192.168.1.1"),
             new InterfaceName("eth0"),
             POOL,
-            new TreeMap<>()));
+            new TreeMap<>(),
+            Optional.empty()));
     return networks;
   }
 

@@ -5,6 +5,7 @@ import static org.personalcontainers.core.check.ClusterFixture.SWARM;
 import static org.personalcontainers.core.check.ClusterFixture.converged;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -71,8 +72,8 @@ final class StackSamples {
     return new InvariantSample(
         PlanInvariant.NOT_IN_SPEC,
         "deploy a stopped stack",
-        converged().withStack(BLOG, new DesiredStack.Stopped(NEW)).plan(DEPLOY),
-        converged().withStack(BLOG, new DesiredStack.Stopped(NEW)).plan(REMOVE));
+        converged().withStack(BLOG, new DesiredStack.Stopped(NEW, Optional.empty())).plan(DEPLOY),
+        converged().withStack(BLOG, new DesiredStack.Stopped(NEW, Optional.empty())).plan(REMOVE));
   }
 
   private static InvariantSample stacksUnknown() {

@@ -6,6 +6,7 @@ import static org.personalcontainers.core.check.ClusterFixture.VOLUME;
 import static org.personalcontainers.core.check.ClusterFixture.address;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -105,12 +106,12 @@ final class StepFixtures {
 
   static StorageStep replace(BrickLocation oldBrick, BrickLocation newBrick) {
     return new StorageStep.ReplaceBrick(
-        ClusterFixture.PI1, DOCKER, VOLUME, oldBrick, newBrick, Loss.REPLICA);
+        ClusterFixture.PI1, DOCKER, VOLUME, oldBrick, newBrick, Loss.REPLICA, Optional.empty());
   }
 
   static StorageStep replaceBlank(BrickLocation oldBrick, BrickLocation newBrick) {
     return new StorageStep.ReplaceBrick(
-        ClusterFixture.PI1, DOCKER, VOLUME, oldBrick, newBrick, Loss.NONE);
+        ClusterFixture.PI1, DOCKER, VOLUME, oldBrick, newBrick, Loss.NONE, Optional.empty());
   }
 
   static LedgerEntry replacementPending(BrickLocation oldBrick, BrickLocation newBrick) {

@@ -97,6 +97,6 @@ class AgentProtocolFuzzTest {
   @MethodSource("ledgers")
   @FuzzTest
   void decodesOrRejectsLedgers(byte[] bytes) {
-    decodeOrReject(() -> AgentProtocol.readLedger(bytes));
+    decodeOrReject(() -> JsonCodec.stored(Ledger.class).read(bytes));
   }
 }

@@ -41,7 +41,8 @@ class JsonRoundTripTest {
     StepResult result = (StepResult) values.of(StepResult.class);
     assertEquals(result, AgentProtocol.readResult(AgentProtocol.write(result)));
     Ledger ledger = (Ledger) values.of(Ledger.class);
-    assertEquals(ledger, AgentProtocol.readLedger(AgentProtocol.write(ledger)));
+    assertEquals(
+        ledger, JsonCodec.stored(Ledger.class).read(JsonCodec.stored(Ledger.class).write(ledger)));
     ClusterSpec spec = (ClusterSpec) values.of(ClusterSpec.class);
     assertEquals(spec, AgentProtocol.readSpec(AgentProtocol.write(spec)));
   }

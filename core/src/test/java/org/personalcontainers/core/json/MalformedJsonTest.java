@@ -15,6 +15,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 
 /** Any input is either decoded or rejected with a location, within the limits. */
@@ -195,7 +196,7 @@ class MalformedJsonTest {
             () -> AgentProtocol.readEnvelope(bytes),
             () -> AgentProtocol.readRequest(bytes),
             () -> AgentProtocol.readResult(bytes),
-            () -> AgentProtocol.readLedger(bytes),
+            () -> JsonCodec.stored(Ledger.class).read(bytes),
             () -> AgentProtocol.readSpec(bytes));
     for (Runnable reader : readers) {
       try {

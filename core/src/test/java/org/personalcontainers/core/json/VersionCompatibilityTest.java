@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -160,7 +161,7 @@ class VersionCompatibilityTest {
         utf8(
             "{\"cluster\":\"c\",\"revision\":1,\"swarm\":{\"kind\":\"future-kind\"},\"peers\":{},\"ranges\":{},\"volumes\":{},\"approvals\":[]}");
     DecodeException error =
-        assertThrows(DecodeException.class, () -> AgentProtocol.readLedger(ledger));
+        assertThrows(DecodeException.class, () -> JsonCodec.stored(Ledger.class).read(ledger));
     assertEquals("$.swarm.kind", error.location());
   }
 

@@ -77,7 +77,8 @@ final class LargeSpec {
         new IpAddress("10.127.255.254"),
         new InterfaceName("eth0"),
         POOL,
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   private static SortedMap<NetworkName, NetworkSpec> networks() {

@@ -119,7 +119,8 @@ final class SpecGenerator {
         new IpAddress("192.168.1.1"),
         new InterfaceName("eth0"),
         Subnet.parse("192.168.1.192/26"),
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   private StorageSpec storage(int size) {

@@ -87,7 +87,8 @@ final class PlanMutations {
                       replace.expected(),
                       replace.oldBrick(),
                       first(replace.newBrick()),
-                      replace.loss());
+                      replace.loss(),
+                      Optional.empty());
               case WriteLedger ledgerWrite -> ledgerWrite;
               case HostStep other -> other;
               case SwarmStep other -> other;

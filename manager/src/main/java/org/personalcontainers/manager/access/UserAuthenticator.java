@@ -13,7 +13,6 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.enrollment.MetricsCertificate;
 import org.personalcontainers.transport.http.ServerRequest;
-import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.RemotePeer;
 
@@ -46,7 +45,7 @@ public record UserAuthenticator(UserRepository users) {
     }
     // A follower has already checked the headers of a request that it forwards.
     boolean login =
-        request.path().equals(ApiEndpoints.BROWSER_LOGIN.path()) && !isFromManager(request);
+        request.path().equals(ApiEndpoints.BROWSER_LOGIN.path()) && !request.isFromManager();
     boolean cookie = SessionCookie.secret(request).isPresent();
     if (login || cookie || SessionCookie.isCrossOrigin(request)) {
       SessionCookie.requireOwnPage(request);
@@ -60,11 +59,6 @@ public record UserAuthenticator(UserRepository users) {
       case RemotePeer.Certified peer -> authenticate(peer, request);
       case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> Caller.anonymous(origin);
     };
-  }
-
-  private static boolean isFromManager(ServerRequest request) {
-    return request.peer() instanceof RemotePeer.Certified peer
-        && peer.role() == CertificateRole.MANAGER;
   }
 
   private Caller authenticate(RemotePeer.Certified peer, ServerRequest request) {

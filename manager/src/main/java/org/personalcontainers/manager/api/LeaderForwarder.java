@@ -37,7 +37,6 @@ import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
-import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Forwards user requests from a follower to the leader, together with the caller. Uses the manager
@@ -93,7 +92,8 @@ public final class LeaderForwarder implements RequestHandler {
 
   private ServerResponse route(ServerRequest request, Caller caller, long start)
       throws InterruptedException {
-    if (cluster.raftRole() instanceof RaftRole.Follower role && !isFromManager(request)) {
+    // Requests from other managers are not forwarded again.
+    if (cluster.raftRole() instanceof RaftRole.Follower role && !request.isFromManager()) {
       boolean connected = cluster.peers().connected().contains(role.leader().node());
       if (!isServedLocally(request, caller, connected)) {
         return forward(role, request, caller, connected, start);
@@ -193,12 +193,6 @@ public final class LeaderForwarder implements RequestHandler {
       case LEADER_IF_CONNECTED -> !connected;
       case LOCAL, SOCKET -> true;
     };
-  }
-
-  /** Requests from other managers are not forwarded again. */
-  private static boolean isFromManager(ServerRequest request) {
-    return request.peer() instanceof RemotePeer.Certified peer
-        && peer.role() == CertificateRole.MANAGER;
   }
 
   private ServerResponse send(

@@ -6,9 +6,11 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
@@ -29,6 +31,7 @@ import org.personalcontainers.manager.control.state.RaftClusterAccess;
 import org.personalcontainers.manager.control.state.ReconcileRecorder;
 import org.personalcontainers.manager.monitoring.alerts.AlertController;
 import org.personalcontainers.manager.monitoring.health.EmptiedBrickRecorder;
+import org.personalcontainers.manager.monitoring.health.HealthListener;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.metrics.ReconcileCounters;
 import org.personalcontainers.manager.store.DocumentStore;
@@ -243,5 +246,41 @@ final class ClusterRuntime implements AutoCloseable {
     peers.close();
     opened.store().close();
     reconciler.close();
+  }
+
+  /** Runs a task that can block after each health evaluation on the leader, one run at a time. */
+  private static final class LeaderTaskListener implements HealthListener {
+    private final Semaphore idle = new Semaphore(1);
+    private final Task task;
+    private final Consumer<String> log;
+
+    /** Must be level-triggered, because a run can be skipped or fail. */
+    interface Task {
+      void run(HealthReport report) throws InterruptedException;
+    }
+
+    LeaderTaskListener(Task task, Consumer<String> log) {
+      this.task = task;
+      this.log = log;
+    }
+
+    @Override
+    public void onReport(HealthReport report, boolean leader) {
+      if (leader && idle.tryAcquire()) {
+        Thread.startVirtualThread(() -> run(report));
+      }
+    }
+
+    private void run(HealthReport report) {
+      try {
+        task.run(report);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (RuntimeException e) {
+        log.accept("a storage task failed and will be retried: " + e.getMessage());
+      } finally {
+        idle.release();
+      }
+    }
   }
 }

@@ -1,15 +1,16 @@
 package org.personalcontainers.manager.server;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.process.PeriodicTask;
+import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.api.ApiWiring;
 import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
@@ -20,11 +21,13 @@ import org.personalcontainers.manager.cluster.join.JoinKeyRepository;
 import org.personalcontainers.manager.cluster.join.JoinRequestEndpoints;
 import org.personalcontainers.manager.cluster.join.LocalAgentSocketClient;
 import org.personalcontainers.manager.cluster.join.NodeAdmission;
+import org.personalcontainers.manager.cluster.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.cluster.spec.SpecStackDeployer;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.agents.AgentSource;
 import org.personalcontainers.manager.control.preview.PlanView;
 import org.personalcontainers.manager.control.reconciler.ReconcileTracer;
+import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.manager.control.state.ReconcileRecorder;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.metrics.ManagerMetrics;
@@ -35,12 +38,17 @@ import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.workload.certificates.AcmeSubprocess;
+import org.personalcontainers.manager.workload.certificates.CertificateRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
+import org.personalcontainers.transport.http.ServerRequest;
+import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.identity.CertificatePemCodec;
+import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.identity.UnixGroups;
 
 /** A running manager: its store, its reconciler and its sockets. */
@@ -128,8 +136,8 @@ public final class Manager implements AutoCloseable {
     RequestHandler routes = withMetrics(leaderForwarder, metrics, lifecycle, api, clock);
 
     BoundedHttpServer socket =
-        openSocket(
-            paths,
+        BoundedHttpServer.forOperators(
+            paths.socket(),
             new SocketRouter(
                 new BootstrapEndpoints(bootstrapper, PlanView::preview, eventLog).router(),
                 new JoinRequestEndpoints(admission),
@@ -230,19 +238,6 @@ public final class Manager implements AutoCloseable {
         InstantSource.system());
   }
 
-  private static BoundedHttpServer openSocket(ManagerPaths paths, RequestHandler router)
-      throws IOException {
-    Files.createDirectories(paths.socketDirectory());
-    BoundedHttpServer server =
-        BoundedHttpServer.unix(
-            paths.socket(),
-            PosixFilePermissions.fromString("rw-rw----"),
-            ServerLimits.forDaemon(),
-            router);
-    UnixGroups.grantToOperators(paths.socket());
-    return server;
-  }
-
   /**
    * Admits the bootstrap nodes, in case the manager or the agent crashed right after the bootstrap.
    */
@@ -266,5 +261,46 @@ public final class Manager implements AutoCloseable {
     socket.close();
     tlsServer.close();
     lifecycle.close();
+  }
+
+  /** Recognizes the current key of the ingress. Requests pass through unchanged. */
+  private record IngressProxyHandler(ClusterAccess cluster, RequestHandler next)
+      implements RequestHandler {
+    @Override
+    public ServerResponse handle(ServerRequest request) throws InterruptedException {
+      return next.handle(request);
+    }
+
+    @Override
+    public boolean trusts(ServerRequest withoutBody) {
+      return next.trusts(withoutBody);
+    }
+
+    @Override
+    public boolean isProxy(KeyFingerprint key) {
+      return new CertificateRepository(cluster.documents())
+          .uiRoute()
+          .map(route -> CertificatePemCodec.decode(route.client().chain()).getPublicKey())
+          .filter(current -> KeyFingerprint.of(current).equals(key))
+          .isPresent();
+    }
+  }
+
+  /** Passes forwarded requests to a handler that is set later, and returns 503 until then. */
+  private static final class DeferredRequestHandler implements ForwardedRequestHandler {
+    private volatile Optional<ForwardedRequestHandler> delegate = Optional.empty();
+
+    void setDelegate(ForwardedRequestHandler handler) {
+      delegate = Optional.of(handler);
+    }
+
+    @Override
+    public ServerResponse handle(ServerRequest request, Caller caller) throws InterruptedException {
+      return delegate.isPresent()
+          ? delegate.get().handle(request, caller)
+          : ServerResponse.error(
+              ErrorCode.UNAVAILABLE,
+              "the manager that received the forwarded request is still starting");
+    }
   }
 }

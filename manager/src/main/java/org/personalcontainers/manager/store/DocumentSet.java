@@ -97,7 +97,8 @@ public record DocumentSet(SortedMap<DocumentName, StoredDocument> all) {
   public Applied apply(long index, List<DocumentWrite> writes) {
     List<DocumentName> conflicts =
         writes.stream()
-            .filter(write -> revision(write.name()) != write.expectedRevision())
+            .filter(
+                write -> DocumentWrite.revisionIn(all, write.name()) != write.expectedRevision())
             .map(DocumentWrite::name)
             .toList();
     return conflicts.isEmpty()
@@ -108,10 +109,6 @@ public record DocumentSet(SortedMap<DocumentName, StoredDocument> all) {
   /** Applies the writes without checking revisions or limits. Only for a copy outside the store. */
   public DocumentSet overwrite(long index, List<DocumentWrite> writes) {
     return new DocumentSet(withWrites(index, writes));
-  }
-
-  private long revision(DocumentName name) {
-    return DocumentWrite.revisionIn(all, name);
   }
 
   private Applied applyIfFits(long index, List<DocumentWrite> writes) {

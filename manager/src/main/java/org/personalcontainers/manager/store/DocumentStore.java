@@ -26,7 +26,9 @@ public interface DocumentStore extends AutoCloseable {
    * Returns the document as this member has applied it, without blocking. It can be stale; a leader
    * that needs the latest version calls {@link #confirmLeadership} first.
    */
-  Optional<StoredDocument> get(DocumentName name);
+  default Optional<StoredDocument> get(DocumentName name) {
+    return Optional.ofNullable(all().get(name));
+  }
 
   /** Returns a consistent view of all documents, with the same staleness as {@link #get}. */
   SortedMap<DocumentName, StoredDocument> all();

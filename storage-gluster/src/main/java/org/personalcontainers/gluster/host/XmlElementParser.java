@@ -12,15 +12,9 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /** Parses a small, self-contained XML document. DTDs and entities are rejected. */
-final class XmlElementParser {
+record XmlElementParser(XMLStreamReader reader) {
   private static final int MAX_DEPTH = 32;
   private static final int MAX_LENGTH = 4 << 20;
-
-  private final XMLStreamReader reader;
-
-  private XmlElementParser(XMLStreamReader reader) {
-    this.reader = reader;
-  }
 
   static XmlElement parse(String document) {
     if (document.length() > MAX_LENGTH) {

@@ -24,18 +24,8 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.PeerId;
 
 /** Plans the operations that heal a volume or resolve files in split-brain. */
-final class HealOperationPlanner {
-  private final OperationSteps steps;
-  private final VolumeName volume;
-  private final List<BrickLocation> dataBricks;
-
-  private HealOperationPlanner(
-      OperationSteps steps, VolumeName volume, List<BrickLocation> dataBricks) {
-    this.steps = steps;
-    this.volume = volume;
-    this.dataBricks = dataBricks;
-  }
-
+record HealOperationPlanner(
+    OperationSteps steps, VolumeName volume, List<BrickLocation> dataBricks) {
   static void plan(PlanningInput input, PlanBuilder builder) {
     for (Operation operation : input.ledger().operations().running()) {
       OperationSteps steps = new OperationSteps(operation, input, builder);

@@ -7,8 +7,10 @@ import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +36,7 @@ import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
+import org.personalcontainers.transport.identity.UnixGroups;
 
 /**
  * An HTTP/1.1 listener on Jetty, with virtual threads and bounded resource use. It identifies the
@@ -169,6 +172,20 @@ public final class BoundedHttpServer implements AutoCloseable {
       channel.close();
       throw e;
     }
+  }
+
+  /** Serves a daemon's API on a socket that its user and the operators can use. */
+  public static BoundedHttpServer forOperators(Path socket, RequestHandler handler)
+      throws IOException {
+    Files.createDirectories(socket.toAbsolutePath().getParent());
+    BoundedHttpServer server =
+        unix(
+            socket,
+            PosixFilePermissions.fromString("rw-rw----"),
+            ServerLimits.forDaemon(),
+            handler);
+    UnixGroups.grantToOperators(socket);
+    return server;
   }
 
   /**

@@ -9,6 +9,7 @@ import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
@@ -67,5 +68,10 @@ public record ServerRequest(
   /** Returns the value of a header. The name is case-insensitive. */
   public Optional<String> header(String name) {
     return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
+  }
+
+  public boolean isFromManager() {
+    return peer instanceof RemotePeer.Certified certified
+        && certified.role() == CertificateRole.MANAGER;
   }
 }

@@ -18,21 +18,10 @@ import org.personalcontainers.transport.http.StreamedResponse;
  * block others. The stock transports are unsuitable: they repeat a POST after a 503 and have no
  * timeout on a Unix socket, although a request hangs for as long as the swarm leader is frozen.
  */
-final class DockerSocketTransport implements DockerHttpClient {
+record DockerSocketTransport(
+    Path socket, Duration timeout, OptionalInt maxBytes, String querySuffix)
+    implements DockerHttpClient {
   private static final String MULTIPLEXED = "application/vnd.docker.multiplexed-stream";
-
-  private final Path socket;
-  private final Duration timeout;
-  private final OptionalInt maxBytes;
-  private final String querySuffix;
-
-  private DockerSocketTransport(
-      Path socket, Duration timeout, OptionalInt maxBytes, String querySuffix) {
-    this.socket = socket;
-    this.timeout = timeout;
-    this.maxBytes = maxBytes;
-    this.querySuffix = querySuffix;
-  }
 
   /** Returns a transport that reads each response completely, within the timeout and size limit. */
   static DockerHttpClient buffered(Path socket, Duration timeout, int maxBytes) {

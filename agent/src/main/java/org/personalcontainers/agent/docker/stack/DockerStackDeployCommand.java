@@ -22,8 +22,11 @@ import org.personalcontainers.core.status.SwarmStatus;
  * Runs {@code docker stack deploy}. The compose file is passed on stdin, so that its secrets are
  * not visible to other processes. The command runs with an empty environment and without the node's
  * Docker client configuration.
+ *
+ * @param runDirectory a directory in memory, for the registry credentials
  */
-public final class DockerStackDeployCommand {
+public record DockerStackDeployCommand(
+    CommandRunner runner, Path runDirectory, Supplier<Fact<SwarmStatus>> cluster) {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String NO_CONFIG = "/nonexistent";
   private static final int MAX_ERROR_LENGTH = 300;
@@ -64,22 +67,6 @@ public final class DockerStackDeployCommand {
   private static final Pattern TEMPLATE_ERROR = Pattern.compile(".*?expanding env \"([^=]*).*");
   private static final String TEMPLATE_MESSAGE =
       "swarm reads the value of environment variable $1 as a template, which is invalid; use a value without {{";
-
-  private final CommandRunner runner;
-  private final Path runDirectory;
-  private final Supplier<Fact<SwarmStatus>> cluster;
-
-  /**
-   * Creates the command.
-   *
-   * @param runDirectory a directory in memory, for the registry credentials
-   */
-  public DockerStackDeployCommand(
-      CommandRunner runner, Path runDirectory, Supplier<Fact<SwarmStatus>> cluster) {
-    this.runDirectory = runDirectory;
-    this.runner = runner;
-    this.cluster = cluster;
-  }
 
   /** Deploys the given services and leaves the stack's other services unchanged. */
   DaemonResult deploy(StackName name, RenderedStack stack) {

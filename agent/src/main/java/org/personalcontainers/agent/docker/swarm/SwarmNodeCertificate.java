@@ -18,17 +18,9 @@ import org.personalcontainers.core.status.SwarmRole;
 /**
  * Reads a node's swarm certificate from disk, because the Docker API does not expose its contents.
  */
-final class SwarmNodeCertificate {
+record SwarmNodeCertificate(Path root, String dataRoot) {
   private static final String DEFAULT_DATA_ROOT = "/var/lib/docker";
   private static final Pattern COMMON_NAME = Pattern.compile("(?:^|,)CN=([^,]+)");
-
-  private final Path root;
-  private final String dataRoot;
-
-  private SwarmNodeCertificate(Path root, String dataRoot) {
-    this.root = root;
-    this.dataRoot = dataRoot;
-  }
 
   /** Returns the certificate in the data root that {@code GET /info} reports. */
   static SwarmNodeCertificate of(JsonNode info, Path root) {

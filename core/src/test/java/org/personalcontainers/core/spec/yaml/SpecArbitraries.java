@@ -211,7 +211,8 @@ final class SpecArbitraries {
         new IpAddress(lan + ".1"),
         new InterfaceName("eth0." + number),
         Subnet.parse(lan + ".208/28"),
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   private static Arbitrary<StorageSpec> storage(List<NodeName> names) {

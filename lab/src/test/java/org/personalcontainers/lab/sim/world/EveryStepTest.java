@@ -191,7 +191,8 @@ class EveryStepTest {
             cluster.volume(1).id(),
             WorldFixture.location(3, 1),
             WorldFixture.location(3, 2),
-            Loss.REPLICA));
+            Loss.REPLICA,
+            Optional.empty()));
     cluster.world.advance(Duration.ofSeconds(5));
     cluster.assertDone(
         new StorageStep.HealVolume(pi(1), WorldFixture.DOCKER, cluster.volume(1).id()));

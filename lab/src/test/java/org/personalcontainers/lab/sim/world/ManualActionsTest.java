@@ -169,7 +169,13 @@ class ManualActionsTest {
     cluster.assertDone(new StorageStep.CreateBrick(pi(3), DOCKER, location(3, 2)));
     cluster.assertDone(
         new StorageStep.ReplaceBrick(
-            pi(1), DOCKER, cluster.volume(1).id(), location(3, 1), location(3, 2), Loss.REPLICA));
+            pi(1),
+            DOCKER,
+            cluster.volume(1).id(),
+            location(3, 1),
+            location(3, 2),
+            Loss.REPLICA,
+            Optional.empty()));
   }
 
   @Test

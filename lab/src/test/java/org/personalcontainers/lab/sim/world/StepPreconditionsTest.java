@@ -85,7 +85,7 @@ class StepPreconditionsTest {
         new HostStep.SetStorageTls(pi(1), true),
         new HostStep.ConfigureInternalIngress(pi(1), Optional.empty()),
         new HostStep.InstallCertificates(pi(1), ContentHash.of(new byte[0])),
-        new HostStep.SetDockerGid(pi(1), new GroupId(4242)));
+        new HostStep.SetDockerGid(pi(1), new GroupId(4242), Optional.empty()));
   }
 
   private static List<NodeStep> membershipSteps() {
@@ -140,10 +140,16 @@ class StepPreconditionsTest {
         new StorageStep.DeleteVolume(pi(1), DOCKER, VOLUME),
         new StorageStep.StartBrick(pi(1), DOCKER, VOLUME),
         new StorageStep.ReplaceBrick(
-            pi(1), DOCKER, VOLUME, location(1, 1), location(1, 2), Loss.REPLICA),
+            pi(1), DOCKER, VOLUME, location(1, 1), location(1, 2), Loss.REPLICA, Optional.empty()),
         new StorageStep.AddBricks(pi(1), DOCKER, VOLUME, List.of(location(1, 2)), 4, 0),
         new StorageStep.RemoveBricks(
-            pi(1), DOCKER, VOLUME, List.of(location(1, 1)), 2, StorageStep.RemoveBricks.Loss.NONE),
+            pi(1),
+            DOCKER,
+            VOLUME,
+            List.of(location(1, 1)),
+            2,
+            StorageStep.RemoveBricks.Loss.NONE,
+            Optional.empty()),
         new StorageStep.DetachPeer(pi(1), pi(2), PEER),
         new StorageStep.ConvertDirectory(pi(1), DOCKER, location(1, 1), new TreeMap<>()),
         new StorageStep.HealVolume(pi(1), DOCKER, VOLUME));
@@ -267,7 +273,13 @@ class StepPreconditionsTest {
         StepResult.Stale.class,
         cluster.execute(
             new StorageStep.ReplaceBrick(
-                pi(1), DOCKER, cluster.volume(1).id(), location(1, 1), other, Loss.REPLICA)));
+                pi(1),
+                DOCKER,
+                cluster.volume(1).id(),
+                location(1, 1),
+                other,
+                Loss.REPLICA,
+                Optional.empty())));
     assertEquals(location(1, 1).path(), cluster.volume(2).bricks().getFirst().path());
     assertEquals(0, known(cluster.volume(2).pendingHeals()));
   }
@@ -280,7 +292,13 @@ class StepPreconditionsTest {
         StepResult.Stale.class,
         cluster.execute(
             new StorageStep.ReplaceBrick(
-                pi(1), DOCKER, volume, location(1, 1), location(1, 2), Loss.NONE)));
+                pi(1),
+                DOCKER,
+                volume,
+                location(1, 1),
+                location(1, 2),
+                Loss.NONE,
+                Optional.empty())));
     assertEquals(location(1, 1).path(), cluster.volume(2).bricks().getFirst().path());
   }
 }

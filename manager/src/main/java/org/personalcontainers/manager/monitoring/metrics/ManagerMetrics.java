@@ -76,30 +76,22 @@ public final class ManagerMetrics implements RequestHandler {
     private final PrometheusMeterRegistry meters =
         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final MultiGauge heals =
-        MultiGauge.builder(PREFIX + "heals_pending")
-            .description("Number of files in the volume that are pending heal; NaN if unknown")
-            .register(meters);
+        multiGauge(
+            "heals_pending", "Number of files in the volume that are pending heal; NaN if unknown");
     private final MultiGauge expiries =
-        MultiGauge.builder(PREFIX + "certificate_expiry_seconds")
-            .description("Seconds until the certificate expires; negative if it has expired")
-            .register(meters);
+        multiGauge(
+            "certificate_expiry_seconds",
+            "Seconds until the certificate expires; negative if it has expired");
     private final MultiGauge bricks =
-        MultiGauge.builder(PREFIX + "bricks")
-            .description("Number of bricks of the volume, by state")
-            .register(meters);
+        multiGauge("bricks", "Number of bricks of the volume, by state");
     private final MultiGauge tasks =
-        MultiGauge.builder(PREFIX + "service_tasks")
-            .description("Number of desired and running tasks of the service")
-            .register(meters);
+        multiGauge("service_tasks", "Number of desired and running tasks of the service");
     private final MultiGauge findings =
-        MultiGauge.builder(PREFIX + "finding")
-            .description("1 for each open health finding; not on followers")
-            .register(meters);
+        multiGauge("finding", "1 for each open health finding; not on followers");
     private final MultiGauge health =
-        MultiGauge.builder(PREFIX + "health")
-            .description(
-                "0 if the cluster is healthy, 1 if degraded, 2 if critical; not on followers")
-            .register(meters);
+        multiGauge(
+            "health",
+            "0 if the cluster is healthy, 1 if degraded, 2 if critical; not on followers");
 
     Registry(ReconcileCounters counters, ClusterAccess cluster) {
       for (StepResult.Outcome outcome : StepResult.Outcome.values()) {
@@ -197,6 +189,10 @@ public final class ManagerMetrics implements RequestHandler {
       FunctionCounter.builder(PREFIX + name, source, value)
           .description(description)
           .register(meters);
+    }
+
+    private MultiGauge multiGauge(String name, String description) {
+      return MultiGauge.builder(PREFIX + name).description(description).register(meters);
     }
 
     private <T> void gauge(String name, String description, T source, ToDoubleFunction<T> value) {

@@ -1,15 +1,14 @@
 package org.personalcontainers.manager.store.atomix;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.personalcontainers.transport.disk.DurableFile;
+import org.personalcontainers.transport.disk.FileStorage;
 
 /** Writes files atomically and durably, readable only by their owner. */
 final class AtomicFiles {
@@ -29,9 +28,7 @@ final class AtomicFiles {
 
   /** Makes renames and deletions in the directory durable. */
   static void sync(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    FileStorage.local().syncDirectory(directory);
   }
 
   /** Returns the path to which a file is written before it is renamed. */

@@ -145,11 +145,6 @@ public final class AtomixStore implements DocumentStore {
   }
 
   @Override
-  public Optional<StoredDocument> get(DocumentName name) {
-    return Optional.ofNullable(all().get(name));
-  }
-
-  @Override
   public SortedMap<DocumentName, StoredDocument> all() {
     return node.documents();
   }

@@ -36,7 +36,7 @@ record ElectionRules(
     if (isRecovering()
         || alreadyVoted(request)
         || isBehindSnapshot(request.lastLogTerm(), request.lastLogIndex())) {
-      return completed(reject(request));
+      return CompletableFuture.completedFuture(reject(request));
     }
     return handler
         .apply(request)
@@ -140,9 +140,5 @@ record ElectionRules(
                     .withLastLogTerm(snapshot.term())
                     .build())
         .orElse(request);
-  }
-
-  private static CompletableFuture<RaftResponse> completed(RaftResponse response) {
-    return CompletableFuture.completedFuture(response);
   }
 }

@@ -45,11 +45,6 @@ record EncryptedStore(StoreEncryption encryption, List<Runnable> listeners)
   }
 
   @Override
-  public Optional<StoredDocument> get(DocumentName name) {
-    return Optional.ofNullable(all().get(name));
-  }
-
-  @Override
   public SortedMap<DocumentName, StoredDocument> all() {
     return encryption.documents();
   }

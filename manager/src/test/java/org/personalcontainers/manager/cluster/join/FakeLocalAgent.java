@@ -28,7 +28,8 @@ import org.personalcontainers.transport.join.PreBootstrapState;
 final class FakeLocalAgent implements LocalAgentClient {
   static final JoinKey KEY = JoinTestNode.joinKey("seventeen bytes!!");
   static final BootstrapMessages.MissingNode PI4 =
-      new BootstrapMessages.MissingNode("pi4.local", BootstrapMessages.MissingReason.REACHABLE);
+      new BootstrapMessages.MissingNode(
+          "pi4.local", BootstrapMessages.MissingReason.REACHABLE, Optional.empty());
 
   final JoinTestNode self = JoinTestNode.of("pi1", 11);
   final List<JoinTestNode> pendingNodes =

@@ -79,7 +79,8 @@ class RecoveryCheckTest {
 
   @Test
   void refusesIfAnotherManagerHasLeaderAndIntactLog() {
-    NodeSurvey healthy = running(Optional.of(new ManagerHealth("1", Optional.of(PI3), false)));
+    NodeSurvey healthy =
+        running(Optional.of(new ManagerHealth("1", Optional.of(PI3), false, Optional.empty())));
     assertRefused("pi2 has a leader", check(true, healthy, DOWN));
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -31,7 +32,8 @@ class IpRangeAllocatorTest {
         new IpAddress("192.168.0.1"),
         new InterfaceName("eth0"),
         Subnet.parse(pool),
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   /** Returns a cluster of this size whose first nodes already have these ranges. */

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanBuilder;
-import org.personalcontainers.core.plan.PlanFormatter;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -20,6 +19,7 @@ import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.control.preview.MachineFixtures;
+import org.personalcontainers.manager.control.preview.PlanLines;
 
 /** The network has the parent eth0 and does not exist yet. pi1 and pi2 are managers. */
 class MacvlanNodeEligibilityTest {
@@ -36,7 +36,7 @@ class MacvlanNodeEligibilityTest {
     PlanningInput input = new PlanningInput(baseInput.spec(), observed, baseInput.ledger());
     PlanBuilder builder = new PlanBuilder(input);
     new MacvlanPlanner().plan(input, builder);
-    return PlanFormatter.format(builder.build());
+    return PlanLines.format(builder.build());
   }
 
   private void observe(Map<NodeName, Observation> observed, String name, String interfaceName) {

@@ -42,7 +42,8 @@ class MacvlanParentCheckTest {
         new IpAddress("192.168.1.1"),
         new InterfaceName(parent),
         Subnet.parse("192.168.1.208/28"),
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   @Test

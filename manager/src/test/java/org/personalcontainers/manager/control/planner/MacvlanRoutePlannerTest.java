@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanBuilder;
-import org.personalcontainers.core.plan.PlanFormatter;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -18,6 +17,7 @@ import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.control.preview.MachineFixtures;
+import org.personalcontainers.manager.control.preview.PlanLines;
 
 class MacvlanRoutePlannerTest {
   private static final Subnet POOL = Subnet.parse("192.168.1.208/28");
@@ -41,7 +41,7 @@ class MacvlanRoutePlannerTest {
     PlanningInput input = new PlanningInput(base.spec(), observed, base.ledger());
     PlanBuilder builder = new PlanBuilder(input);
     new MacvlanRoutePlanner().plan(input, builder);
-    return PlanFormatter.format(builder.build());
+    return PlanLines.format(builder.build());
   }
 
   @Test

@@ -86,7 +86,8 @@ public final class FreshNodes {
             new IpAddress("192.168.1.1"),
             new InterfaceName("eth0"),
             Subnet.parse("192.168.1.208/28"),
-            new TreeMap<>()));
+            new TreeMap<>(),
+            Optional.empty()));
     return networks;
   }
 

@@ -14,9 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.Plan;
-import org.personalcontainers.core.plan.PlanFormatter;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -64,9 +65,9 @@ class GoldenPlansTest {
     StringBuilder text = new StringBuilder();
     int number = 1;
     for (Plan pass : preview.passes()) {
-      text.append("pass ").append(number++).append('\n').append(PlanFormatter.format(pass));
+      text.append("pass ").append(number++).append('\n').append(PlanLines.format(pass));
     }
-    String remaining = PlanFormatter.format(preview.remaining());
+    String remaining = PlanLines.format(preview.remaining());
     return text.append(remaining.isEmpty() ? "nothing left to do\n" : "remaining\n" + remaining)
         .toString();
   }
@@ -80,7 +81,7 @@ class GoldenPlansTest {
     return new PlanningInput(
         spec(folder.resolve("cluster.yml")),
         observations,
-        AgentProtocol.readLedger(Files.readAllBytes(folder.resolve("ledger.json"))),
+        JsonCodec.stored(Ledger.class).read(Files.readAllBytes(folder.resolve("ledger.json"))),
         desired.stacks(),
         desired.certificates());
   }

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.plan.PlanFormatter;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -39,7 +38,7 @@ class PlanPreviewTest {
     PlanPreview preview =
         ValidatingPlanner.previewAndValidate(
             new PlanningInput(input.spec(), observations, input.ledger()));
-    String remaining = PlanFormatter.format(preview.remaining());
+    String remaining = PlanLines.format(preview.remaining());
     assertTrue(remaining.contains("/var/lib/glusterd/glusterd.info"), remaining);
   }
 

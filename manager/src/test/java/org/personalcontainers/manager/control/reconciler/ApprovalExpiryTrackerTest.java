@@ -46,7 +46,8 @@ final class ApprovalExpiryTrackerTest {
           new VolumeId("v"),
           brick(1),
           brick(2),
-          Loss.REPLICA);
+          Loss.REPLICA,
+          Optional.empty());
 
   private static BrickLocation brick(int number) {
     return new BrickLocation(

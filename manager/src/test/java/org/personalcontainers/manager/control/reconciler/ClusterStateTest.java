@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ContentHash;
@@ -34,7 +35,7 @@ class ClusterStateTest {
 
   @Test
   void roundTripsDesiredStacks() {
-    DesiredStack stopped = new DesiredStack.Stopped(ContentHash.of(new byte[0]));
+    DesiredStack stopped = new DesiredStack.Stopped(ContentHash.of(new byte[0]), Optional.empty());
     ClusterState state =
         INITIAL.withStacks(
             new TreeMap<>(

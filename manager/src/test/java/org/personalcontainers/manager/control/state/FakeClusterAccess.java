@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.personalcontainers.core.health.StateVersion;
 import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -93,7 +94,8 @@ public final class FakeClusterAccess implements ClusterAccess {
         cluster.observations.put(node, AgentProtocol.readObservation(Files.readAllBytes(file)));
       }
       String yaml = Files.readString(folder.resolve("cluster.yml"));
-      Ledger ledger = AgentProtocol.readLedger(Files.readAllBytes(folder.resolve("ledger.json")));
+      Ledger ledger =
+          JsonCodec.stored(Ledger.class).read(Files.readAllBytes(folder.resolve("ledger.json")));
       if (ClusterYaml.parse("cluster.yml", yaml)
           instanceof ClusterSpecResult.Valid(var spec, var origins)) {
         cluster.state =

@@ -44,7 +44,7 @@ class ControlPlaneHealthChecksTest {
   private final HealthInputs inputs = HealthInputs.healthy();
 
   private static ManagerHealth following(Optional<NodeName> leader) {
-    return new ManagerHealth("1.0.0", leader, false);
+    return new ManagerHealth("1.0.0", leader, false, Optional.empty());
   }
 
   private Finding onlyFinding(String summary) {
@@ -115,7 +115,7 @@ class ControlPlaneHealthChecksTest {
 
   @Test
   void keepsDamagedLogFindingUntilManagerReportsOtherwise() {
-    inputs.manager(PI2, new ManagerHealth("1.0.0", Optional.of(PI1), true));
+    inputs.manager(PI2, new ManagerHealth("1.0.0", Optional.of(PI1), true, Optional.empty()));
     HealthInputs silent = HealthInputs.healthy().open(onlyFinding("RAFT_LOG_DAMAGED node/pi2"));
 
     assertEquals(List.of("RAFT_LOG_DAMAGED node/pi2"), silent.summary());
@@ -124,7 +124,7 @@ class ControlPlaneHealthChecksTest {
 
   @Test
   void mixedVersionsBecomeWarningAfterOneDay() {
-    inputs.manager(PI2, new ManagerHealth("1.1.0", Optional.of(PI1), false));
+    inputs.manager(PI2, new ManagerHealth("1.1.0", Optional.of(PI1), false, Optional.empty()));
 
     Finding finding = onlyFinding("MIXED_VERSIONS cluster");
     assertEquals(Severity.INFO, finding.severity());
