@@ -3,7 +3,6 @@ package org.personalcontainers.lab.sim;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
@@ -46,7 +45,6 @@ record DeadNodes(Set<NodeName> nodes, Ledger ledger) {
   boolean blocks(DeferredChange waiting, List<DeferredChange> all) {
     return !nodes.isEmpty()
         && (isOnDeadNode(waiting)
-            || mentionsDeadNode(waiting.reason().toString())
             || dependsOnDeadNode(waiting.subject())
             || (isAboutManagers(waiting) && all.stream().anyMatch(this::needsDeadManager)));
   }
@@ -62,11 +60,6 @@ record DeadNodes(Set<NodeName> nodes, Ledger ledger) {
   /** A dead node should be a manager, so the number of managers can be even. */
   private boolean needsDeadManager(DeferredChange waiting) {
     return isAboutManagers(waiting) && isOnDeadNode(waiting);
-  }
-
-  private boolean mentionsDeadNode(String reason) {
-    return nodes.stream()
-        .anyMatch(node -> Pattern.compile("\\b" + node + "\\b").matcher(reason).find());
   }
 
   private boolean dependsOnDeadNode(PlanSubject subject) {
