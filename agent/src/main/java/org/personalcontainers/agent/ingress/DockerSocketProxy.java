@@ -1,11 +1,8 @@
 package org.personalcontainers.agent.ingress;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.status.Fact;
@@ -33,7 +31,6 @@ import org.personalcontainers.transport.identity.RevokedKeys;
  * an error instead of an empty list, so that Traefik keeps its routes.
  */
 public final class DockerSocketProxy implements RequestHandler {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern PATH = Pattern.compile("(?:/v1\\.[0-9]{1,3})?(/.*)");
 
   /** Enough for several thousand tasks, which is more than a swarm of small machines runs. */
@@ -189,7 +186,7 @@ public final class DockerSocketProxy implements RequestHandler {
   }
 
   private static ServerResponse json(JsonNode content) {
-    byte[] body = bytes(content);
+    byte[] body = DockerApiClient.bytes(content);
     return body.length > MAX_BYTES
         ? ServerResponse.error(ErrorCode.UNAVAILABLE, "the response exceeds the size limit")
         : ServerResponse.json(body);
@@ -198,14 +195,6 @@ public final class DockerSocketProxy implements RequestHandler {
   /** Like an error from Docker, an API error has a "message" field, which Traefik logs. */
   private static ServerResponse notFound() {
     return ServerResponse.error(ErrorCode.NOT_FOUND, "page not found");
-  }
-
-  private static byte[] bytes(JsonNode content) {
-    try {
-      return JSON.writeValueAsBytes(content);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /**

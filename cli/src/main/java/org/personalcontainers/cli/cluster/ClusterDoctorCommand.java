@@ -190,4 +190,11 @@ final class ClusterDoctorCommand implements CliCommand {
         .print("Health:   " + health.health() + (health.findings().isEmpty() ? "\n" : "\n\n"));
     FindingLines.table(health).print(console.out());
   }
+
+  /**
+   * The result of {@code pcctl cluster doctor}, for JSON and YAML output.
+   *
+   * @param health empty if no manager reported it
+   */
+  public record DoctorResult(List<DiagnosticResult> results, Optional<HealthReport> health) {}
 }

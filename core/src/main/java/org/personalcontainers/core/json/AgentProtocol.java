@@ -11,7 +11,6 @@ import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.StepResult;
 
@@ -39,10 +38,6 @@ public final class AgentProtocol {
 
   public static byte[] write(StepResult result) {
     return bytes(tree(StepResult.class, result));
-  }
-
-  public static byte[] write(ClusterSpec spec) {
-    return bytes(tree(ClusterSpec.class, spec));
   }
 
   public static byte[] write(ObserveResponse response) {
@@ -169,10 +164,6 @@ public final class AgentProtocol {
     } catch (UnknownVariantException e) {
       return new StepResult.Retry("the agent is newer than this manager: " + e.getMessage());
     }
-  }
-
-  public static ClusterSpec readSpec(byte[] utf8) {
-    return read(ClusterSpec.class, JsonText.parse(utf8, JsonLimits.CLUSTER));
   }
 
   private static <T> T read(Class<T> type, JsonValue json) {

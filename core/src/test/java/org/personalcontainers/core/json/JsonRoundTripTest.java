@@ -44,7 +44,9 @@ class JsonRoundTripTest {
     assertEquals(
         ledger, JsonCodec.stored(Ledger.class).read(JsonCodec.stored(Ledger.class).write(ledger)));
     ClusterSpec spec = (ClusterSpec) values.of(ClusterSpec.class);
-    assertEquals(spec, AgentProtocol.readSpec(AgentProtocol.write(spec)));
+    assertEquals(
+        spec,
+        JsonCodec.stored(ClusterSpec.class).read(JsonCodec.stored(ClusterSpec.class).write(spec)));
   }
 
   @Property(tries = 60)

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.spec.ClusterSpec;
 
 /** Any input is either decoded or rejected with a location, within the limits. */
 class MalformedJsonTest {
@@ -197,7 +198,7 @@ class MalformedJsonTest {
             () -> AgentProtocol.readRequest(bytes),
             () -> AgentProtocol.readResult(bytes),
             () -> JsonCodec.stored(Ledger.class).read(bytes),
-            () -> AgentProtocol.readSpec(bytes));
+            () -> JsonCodec.stored(ClusterSpec.class).read(bytes));
     for (Runnable reader : readers) {
       try {
         reader.run();

@@ -34,19 +34,22 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
         ApiRoute.of(ApiEndpoints.DEPLOY_FROM_CATALOGUE, this::deployFromCatalogue),
         ApiRoute.of(
             ApiEndpoints.CREATE_APP,
-            (request, change) -> deploy(request, app(request, change).create())),
+            (request, change) -> deploy(request, app(request, change).create(), false)),
         ApiRoute.of(
             ApiEndpoints.DEPLOY_APP,
             (request, change) ->
                 deploy(
-                    request, app(request, change).replace(request.isSet(ApiParameters.OVERWRITE)))),
+                    request,
+                    app(request, change).replace(request.isSet(ApiParameters.OVERWRITE)),
+                    false)),
         ApiRoute.of(
             ApiEndpoints.UPDATE_APP,
-            (request, change) -> deploy(request, app(request, change).update())),
+            (request, change) -> deploy(request, app(request, change).update(), false)),
         ApiRoute.of(
             ApiEndpoints.DEPLOY_COMPOSE,
             (request, form) ->
-                deploy(request, PreparedDeployment.ofCompose(context, stack(request), form))));
+                deploy(
+                    request, PreparedDeployment.ofCompose(context, stack(request), form), false)));
   }
 
   private AppDeployment app(ApiRequest request, AppChange change) {
@@ -57,11 +60,6 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
   private StackName stack(ApiRequest request) {
     context.lastPass();
     return request.path(ApiParameters.STACK);
-  }
-
-  private DeployStackResult deploy(ApiRequest request, PreparedDeployment prepared)
-      throws InterruptedException {
-    return deploy(request, prepared, false);
   }
 
   private DeployStackResult deploy(
@@ -80,7 +78,7 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
     StackName name = stack(request);
     PreparedDeployment prepared = CatalogueStack.of(context, name).prepare(form.values());
     if (form.email().isEmpty()) {
-      return deploy(request, prepared);
+      return deploy(request, prepared, false);
     }
     request.caller().require(UserRole.ADMIN, "setting the email address");
     SpecUpdater.SpecUpdate update = withEmail(form.email().get(), "stack deploy " + name);

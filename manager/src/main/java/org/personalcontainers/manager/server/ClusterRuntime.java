@@ -134,15 +134,16 @@ final class ClusterRuntime implements AutoCloseable {
             "update images", observers, new ImageUpdateController(context, new Random())::runPass);
     this.membership =
         RaftMembershipController.start(
-            store,
-            opened.encryption(),
-            opened.group(),
-            identity.member(),
-            new HttpManagerClient(connector),
-            cluster::lastPass,
-            observers.stopwatch(),
-            eventLog,
-            observers.log());
+            new RaftMembershipController.Services(
+                store,
+                opened.encryption(),
+                opened.group(),
+                identity.member(),
+                new HttpManagerClient(connector),
+                observers.stopwatch(),
+                eventLog,
+                observers.log()),
+            cluster::lastPass);
     this.certificates =
         CertificateController.start(
             store,

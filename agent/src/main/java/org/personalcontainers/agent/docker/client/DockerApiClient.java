@@ -387,7 +387,7 @@ public final class DockerApiClient {
     }
   }
 
-  private static byte[] bytes(JsonNode body) {
+  public static byte[] bytes(JsonNode body) {
     try {
       return JSON.writeValueAsBytes(body);
     } catch (JsonProcessingException e) {

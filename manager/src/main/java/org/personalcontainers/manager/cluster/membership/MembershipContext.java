@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Consumer;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.IpAddress;
@@ -17,14 +16,13 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.manager.cluster.join.ClusterCaRecords;
+import org.personalcontainers.manager.cluster.membership.RaftMembershipController.Services;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.Stopwatch;
-import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.manager.store.encryption.StoreEncryption;
-import org.personalcontainers.manager.store.events.EventSink;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;
@@ -35,22 +33,6 @@ final class MembershipContext {
   private final long term;
   private final ClusterState state;
   private final SortedMap<NodeName, String> unreachable = new ConcurrentSkipListMap<>();
-
-  /**
-   * The dependencies that stay the same while a manager runs.
-   *
-   * @param encryption the encryption layer of the store
-   * @param group the name of the Raft group
-   */
-  record Services(
-      DocumentStore store,
-      StoreEncryption encryption,
-      String group,
-      MemberId self,
-      ManagerClient client,
-      Stopwatch stopwatch,
-      EventSink eventLog,
-      Consumer<String> log) {}
 
   /** A manager certificate and the CA certificate, both as PEM. */
   record IssuedCertificate(String certificate, String caCertificate) {}

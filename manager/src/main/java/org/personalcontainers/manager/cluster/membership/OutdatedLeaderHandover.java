@@ -21,11 +21,11 @@ final class OutdatedLeaderHandover {
   /** Limits how fast leadership rotates if the other managers are outdated too. */
   static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
 
-  private final MembershipContext.Services services;
+  private final RaftMembershipController.Services services;
   private final LongSupplier nanoClock;
   private long nextAttempt;
 
-  OutdatedLeaderHandover(MembershipContext.Services services, LongSupplier nanoClock) {
+  OutdatedLeaderHandover(RaftMembershipController.Services services, LongSupplier nanoClock) {
     this.services = services;
     this.nanoClock = nanoClock;
     this.nextAttempt = nanoClock.getAsLong();

@@ -29,7 +29,7 @@ import org.personalcontainers.manager.store.events.EventSink;
 public final class RaftMembershipController implements AutoCloseable {
   private static final Duration BOOTSTRAP_GRACE = Duration.ofSeconds(10);
 
-  private final MembershipContext.Services services;
+  private final Services services;
   private final Supplier<Optional<ReconcilePass>> lastPass;
   private final PeriodicTask task;
   private final long startedAt = System.nanoTime();
@@ -45,8 +45,24 @@ public final class RaftMembershipController implements AutoCloseable {
 
   private long lastTerm;
 
-  private RaftMembershipController(
-      MembershipContext.Services services, Supplier<Optional<ReconcilePass>> lastPass) {
+  /**
+   * The dependencies that stay the same while a manager runs.
+   *
+   * @param encryption the encryption layer of the store
+   * @param group the name of the Raft group
+   * @param eventLog receives events for users
+   */
+  public record Services(
+      DocumentStore store,
+      StoreEncryption encryption,
+      String group,
+      MemberId self,
+      ManagerClient client,
+      Stopwatch stopwatch,
+      EventSink eventLog,
+      Consumer<String> log) {}
+
+  RaftMembershipController(Services services, Supplier<Optional<ReconcilePass>> lastPass) {
     this.services = services;
     this.lastPass = lastPass;
     this.task =
@@ -58,43 +74,15 @@ public final class RaftMembershipController implements AutoCloseable {
   /**
    * Starts the controller on its own thread.
    *
-   * @param encryption the encryption layer of the store
-   * @param group the name of the Raft group
    * @param lastPass the last reconcile pass; empty if this manager is not the leader
-   * @param eventLog receives events for users
    */
   public static RaftMembershipController start(
-      DocumentStore store,
-      StoreEncryption encryption,
-      String group,
-      MemberId self,
-      ManagerClient client,
-      Supplier<Optional<ReconcilePass>> lastPass,
-      Stopwatch stopwatch,
-      EventSink eventLog,
-      Consumer<String> log) {
-    RaftMembershipController controller =
-        create(store, encryption, group, self, client, lastPass, stopwatch, eventLog, log);
-    store.onChange(controller.task::wake);
+      Services services, Supplier<Optional<ReconcilePass>> lastPass) {
+    RaftMembershipController controller = new RaftMembershipController(services, lastPass);
+    services.store().onChange(controller.task::wake);
     controller.task.repeat(
         Duration.ZERO, MembershipSchedule.MIN_INTERVAL, controller::runPassIfDue);
     return controller;
-  }
-
-  static RaftMembershipController create(
-      DocumentStore store,
-      StoreEncryption encryption,
-      String group,
-      MemberId self,
-      ManagerClient client,
-      Supplier<Optional<ReconcilePass>> lastPass,
-      Stopwatch stopwatch,
-      EventSink eventLog,
-      Consumer<String> log) {
-    return new RaftMembershipController(
-        new MembershipContext.Services(
-            store, encryption, group, self, client, stopwatch, eventLog, log),
-        lastPass);
   }
 
   /** A failure is retried in a later pass, with a backoff up to the health check interval. */

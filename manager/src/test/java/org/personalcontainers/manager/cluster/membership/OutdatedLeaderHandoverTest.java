@@ -53,8 +53,8 @@ final class OutdatedLeaderHandoverTest {
   OutdatedLeaderHandoverTest(@TempDir Path directory) throws IOException {
     encryption =
         new StoreEncryption(store, EncryptionKeyring.load(directory.resolve("vault.json")));
-    MembershipContext.Services services =
-        new MembershipContext.Services(
+    RaftMembershipController.Services services =
+        new RaftMembershipController.Services(
             store,
             encryption,
             FakeManagers.GROUP,
@@ -91,15 +91,16 @@ final class OutdatedLeaderHandoverTest {
     commit(NEWER_FORMAT);
     try (RaftMembershipController _ =
         RaftMembershipController.start(
-            store,
-            encryption,
-            FakeManagers.GROUP,
-            FIRST,
-            new FakeManagers(group),
-            Optional::empty,
-            Stopwatch.NOOP,
-            (_, subject, message) -> events.add(subject.name() + " " + message),
-            events::add)) {
+            new RaftMembershipController.Services(
+                store,
+                encryption,
+                FakeManagers.GROUP,
+                FIRST,
+                new FakeManagers(group),
+                Stopwatch.NOOP,
+                (_, subject, message) -> events.add(subject.name() + " " + message),
+                events::add),
+            Optional::empty)) {
       eventually("the event is recorded", () -> !events.isEmpty());
     }
     assertFalse(isLeader());

@@ -23,15 +23,16 @@ final class TestMembershipControllers {
       ManagerClient client,
       Supplier<Optional<ReconcilePass>> lastPass,
       Collection<String> events) {
-    return RaftMembershipController.create(
-        encryption.store(),
-        encryption,
-        FakeManagers.GROUP,
-        self,
-        client,
-        lastPass,
-        Stopwatch.NOOP,
-        (_, subject, message) -> events.add(subject.name() + " " + message),
-        events::add);
+    return new RaftMembershipController(
+        new RaftMembershipController.Services(
+            encryption.store(),
+            encryption,
+            FakeManagers.GROUP,
+            self,
+            client,
+            Stopwatch.NOOP,
+            (_, subject, message) -> events.add(subject.name() + " " + message),
+            events::add),
+        lastPass);
   }
 }
