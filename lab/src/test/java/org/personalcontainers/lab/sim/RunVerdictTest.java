@@ -112,22 +112,19 @@ class RunVerdictTest {
 
   @Test
   void toleratesWaitsOnDeadNode() {
-    DeferredChange named =
-        new DeferredChange(
-            PlanSubject.Kind.HOSTS_FILE.unnamed(),
-            Optional.of(PI1),
-            new Reason.Unknown("pi9 is unreachable"));
     assertEquals(
         List.of(),
-        verdict(List.of(waitingOn(PlanSubject.Kind.SWARM.unnamed(), DEAD), named), DEAD)
-            .endlessWaits());
+        verdict(List.of(waitingOn(PlanSubject.Kind.SWARM.unnamed(), DEAD)), DEAD).endlessWaits());
   }
 
   @Test
   void doesNotTolerateUnrelatedWaits() {
     List<DeferredChange> others =
         List.of(
-            waitingOn(PlanSubject.Kind.HOSTS_FILE.unnamed(), PI1),
+            new DeferredChange(
+                PlanSubject.Kind.HOSTS_FILE.unnamed(),
+                Optional.of(PI1),
+                new Reason.Unknown("a text that names " + DEAD)),
             waitingOn(PlanSubject.Kind.SWARM.unnamed(), PI2),
             waitingOn(PlanSubject.Kind.MANAGERS.unnamed(), PI2),
             waitingOn(PlanSubject.Kind.MOUNT.named(MEDIA), PI1));
