@@ -66,8 +66,11 @@ record BootstrapFaultPoint(String step, Phase phase, StepOwner owner) {
   boolean isRunning(ClusterStatus status) {
     return phase == Phase.DURING
         && status.nodes().stream()
-            .flatMap(node -> node.activities().stream())
-            .anyMatch(activity -> matches(activity.text()));
+            .flatMap(
+                node ->
+                    node.activities().stream()
+                        .map(it -> node.name() + ": " + withoutNode(it.text())))
+            .anyMatch(this::matches);
   }
 
   @Override

@@ -79,9 +79,10 @@ final class KilledBootstrapDrill implements Drill {
             .output("pcctl", "cluster", "bootstrap", "--dry-run", "--output", "json");
     Preview preview = JsonCodec.large(Preview.class).read(json.getBytes(StandardCharsets.UTF_8));
     List<String> steps = new ArrayList<>();
-    preview.plan().steps().stream()
-        .filter(step -> step.node().isPresent())
-        .forEach(step -> steps.add(step.text()));
+    preview
+        .plan()
+        .steps()
+        .forEach(step -> step.node().ifPresent(node -> steps.add(node + ": " + step.text())));
     context.names().stream()
         .skip(1)
         .forEach(node -> steps.add(node + ": " + BootstrapFaultPoint.JOINED));

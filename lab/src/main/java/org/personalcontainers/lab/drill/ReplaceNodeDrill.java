@@ -13,6 +13,7 @@ import org.personalcontainers.lab.real.RealNode;
  */
 final class ReplaceNodeDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final String MANAGER = "personal-containers-manager";
   private static final NodeName DEAD = new NodeName("pi3");
 
   @Override
@@ -50,7 +51,10 @@ final class ReplaceNodeDrill implements Drill {
     reinstall(context, new NodeName("pi4"));
   }
 
-  /** Restarts other leaders until this node's manager wins an election. */
+  /**
+   * Freezes other leaders until this node's manager wins an election. A restarted leader would win
+   * again, because its first election timeout is shorter.
+   */
   private static void makeLeader(DrillContext context, RealNode node) {
     ManagerProbe managers = new ManagerProbe(context);
     context.check(managers.hasManager(node), node + " has no manager");
@@ -62,7 +66,15 @@ final class ReplaceNodeDrill implements Drill {
           if (leader.name().equals(node.name())) {
             return true;
           }
-          leader.output("systemctl", "restart", "personal-containers-manager");
+          leader.output("systemctl", "kill", "--signal=STOP", MANAGER);
+          context.await(
+              TIMEOUT,
+              "another leader than " + leader,
+              () ->
+                  ManagerProbe.reportedLeader(node)
+                      .filter(name -> !name.equals(leader.name()))
+                      .isPresent());
+          leader.output("systemctl", "kill", "--signal=CONT", MANAGER);
           return false;
         });
     context.awaitHealthy(System.nanoTime(), node + " is the leader");

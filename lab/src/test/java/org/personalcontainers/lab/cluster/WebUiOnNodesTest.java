@@ -3,6 +3,7 @@ package org.personalcontainers.lab.cluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.lab.drill.SplitBrainInjector;
+import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNodes;
 
@@ -29,7 +30,19 @@ class WebUiOnNodesTest {
     BrowserTests browser = new BrowserTests(lab, LabIngress.PODINFO, LabIngress.DOMAIN);
     browser.run("tests/cluster.spec.ts");
 
-    lab.node("pi1").shell("echo original > /opt/docker/app.yml && sync /opt/docker/app.yml");
+    // The last browser test boots a node, and the mount reconnects to its brick a moment later.
+    ClusterHealthCheck.await(lab, Duration.ofMinutes(3));
+    Await.until(
+        Duration.ofMinutes(1),
+        "a new file to reach all bricks",
+        () -> {
+          lab.node("pi1")
+              .shell("cd /opt/docker && rm -f app.yml && echo original > app.yml && sync app.yml");
+          return lab.nodes().stream()
+              .allMatch(
+                  node ->
+                      node.run("sh", "-c", "test -s /gluster/volumes/docker/brick.*/app.yml").ok());
+        });
     SplitBrainInjector.inject(lab.nodes(), "hostname >> app.yml; diverge app.yml $DATA");
     lab.node("pi1").shell(USE_SINGLE_USE_KEY);
     lab.addNodes(2);
