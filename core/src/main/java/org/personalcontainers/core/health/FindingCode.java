@@ -88,7 +88,7 @@ public enum FindingCode {
     return this == RECONCILIATION_BLOCKED
         || this == HEALTH_UNKNOWN
         || this == MEMORY_PRESSURE
-        || delaySeconds > 60;
+        || (delaySeconds > 60 && this != CERTIFICATE_NOT_ISSUED);
   }
 
   /** Returns how long the condition must last before it is confirmed. */

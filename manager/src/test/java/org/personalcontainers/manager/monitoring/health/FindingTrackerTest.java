@@ -48,6 +48,15 @@ class FindingTrackerTest {
   }
 
   @Test
+  void showsFailedCertificateOrderAtOnce() {
+    visibleAfter(0);
+    FindingCode code = FindingCode.CERTIFICATE_NOT_ISSUED;
+
+    assertEquals(List.of(code), visibleAfter(1, code));
+    assertEquals(List.of(), tracker.open());
+  }
+
+  @Test
   void namesNetworkFaultOnlyAfterItsDelay() {
     FindingCode partition = FindingCode.NETWORK_PARTITION;
     assertEquals(List.of(FindingCode.HEALTH_UNKNOWN), visibleAfter(0, partition));
