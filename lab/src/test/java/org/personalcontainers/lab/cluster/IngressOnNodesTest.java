@@ -21,6 +21,9 @@ import org.personalcontainers.lab.real.RealNodes;
 class IngressOnNodesTest extends IngressContract {
   private static final Duration FAILOVER = Duration.ofSeconds(30);
 
+  /** Swarm alone takes up to 30 s to move a task if it must elect a leader first. */
+  private static final Duration SWARM_LEADER_FAILOVER = Duration.ofSeconds(60);
+
   @Override
   protected void deployIngress() {
     ingress.deployCore(pi1);
@@ -53,12 +56,23 @@ class IngressOnNodesTest extends IngressContract {
   void reschedulesSingleReplicaAfterNodeFailure() {
     ingress.deployApp(pi1, "--replicas", "1");
     RealNode dead = taskNode();
+    boolean leadsSwarm =
+        dead.shell("docker node inspect self -f '{{.ManagerStatus.Leader}}'")
+            .strip()
+            .equals("true");
     cluster.kill(List.of(dead.name()));
-    Await.until(
-        FAILOVER,
-        "another node to run the app",
-        () -> survivors(dead).allMatch(LabIngress::isServing));
-    cluster.boot(dead.name(), BrickDiskState.ATTACHED);
+    long start = System.nanoTime();
+    try {
+      Await.until(
+          leadsSwarm ? SWARM_LEADER_FAILOVER : FAILOVER,
+          "another node to run the app",
+          () -> survivors(dead).allMatch(LabIngress::isServing));
+    } finally {
+      System.out.printf(
+          "waited %d s after the loss of %s; it led the swarm: %b%n",
+          Duration.ofNanos(System.nanoTime() - start).toSeconds(), dead, leadsSwarm);
+      cluster.boot(dead.name(), BrickDiskState.ATTACHED);
+    }
     ingress.awaitServing(dead);
   }
 
