@@ -19,20 +19,26 @@ export class ApiFailure extends Error {
   }
 }
 
+const ELECTION_RETRIES = 30;
+
+/** Repeats a change while no leader is ready, because nothing was changed. Queries retry by themselves. */
+async function send(request: Request, retries: number): Promise<Response> {
+  const response = await fetch(retries > 0 ? request.clone() : request).catch((cause) => {
+    if (request.signal.aborted) throw cause;
+    const unknownOutcome = request.method === "GET" ? "" : "; check whether the change was applied";
+    throw new Error(`the manager did not respond${unknownOutcome}`);
+  });
+  if (response.ok) return response;
+  const error: Schemas["ApiError"] | undefined = await response.json().catch(() => undefined);
+  if (error?.code === "no-leader" && retries > 0) return delay(500).then(() => send(request, retries - 1));
+  if (response.status === 401) user.value = null;
+  throw error?.code ? new ApiFailure(error) : new Error(`the server returned status ${response.status}`);
+}
+
 export const api = createClient<paths>({
   // The manager refuses a cookie without this header, which a page of another origin cannot set.
   headers: { "X-Requested-With": "fetch" },
-  async fetch(request) {
-    const response = await fetch(request).catch((cause) => {
-      if (request.signal.aborted) throw cause;
-      const unknownOutcome = request.method === "GET" ? "" : "; check whether the change was applied";
-      throw new Error(`the manager did not respond${unknownOutcome}`);
-    });
-    if (response.ok) return response;
-    const error = await response.json().catch(() => undefined);
-    if (response.status === 401) user.value = null;
-    throw error?.code ? new ApiFailure(error) : new Error(`the server returned status ${response.status}`);
-  },
+  fetch: (request) => send(request, request.method === "GET" ? 0 : ELECTION_RETRIES),
 });
 
 /** Returns the body of a response. Errors have already been thrown. */
