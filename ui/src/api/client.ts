@@ -19,7 +19,7 @@ export class ApiFailure extends Error {
   }
 }
 
-const ELECTION_RETRIES = 30;
+const ELECTION_RETRIES = 60;
 
 /** Repeats a change while no leader is ready, because nothing was changed. Queries retry by themselves. */
 async function send(request: Request, retries: number): Promise<Response> {

@@ -120,7 +120,8 @@ public record StackStateLookup(ApiContext context, StackName name) {
   public void checkObserved() {
     boolean swarmExists = context.state().ledger().swarm() instanceof SwarmRecord.Created;
     if (swarmExists && desired().isPresent() && observedStacks().isEmpty()) {
-      throw ApiException.unavailable(
+      // Usually the swarm is electing its leader, so clients retry.
+      throw ApiException.noLeader(
           "the state of stack \"" + name + "\" is unknown: no swarm manager is reachable",
           "try again; running services are not affected");
     }

@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.transport.http.ServerResponse;
 
 /** A rollback returns to a revision that worked. */
 class StackRollbackTest {
@@ -124,7 +128,8 @@ class StackRollbackTest {
   void rejectsUpdateWhileSwarmIsUnobserved() throws InterruptedException {
     deployAndStart("one");
     fixture.loseSwarmLeader();
-    assertEquals(503, fixture.submit("shop", shop("two"), Map.of()).status());
+    ServerResponse refused = fixture.submit("shop", shop("two"), Map.of());
+    assertEquals(ErrorCode.NO_LEADER, JsonCodec.of(ApiError.class).read(refused.body()).code());
     assertEquals(200, fixture.submit("shop", shop("one"), Map.of()).status());
     assertEquals(200, fixture.submit("other", shop("one"), Map.of()).status());
   }
