@@ -23,6 +23,7 @@ public final class CounterWriter {
   private final String readCommand;
   private final AtomicLong last = new AtomicLong();
   private final AtomicLong acknowledged = new AtomicLong();
+  private final List<String> errors = new CopyOnWriteArrayList<>();
   private final List<Long> revisions = new CopyOnWriteArrayList<>();
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final Thread thread;
@@ -84,6 +85,11 @@ public final class CounterWriter {
     return "%s: %d acknowledged, %s is stored".formatted(description, acknowledged.get(), latest);
   }
 
+  /** Returns the error of each write that failed. */
+  List<String> errors() {
+    return List.copyOf(errors);
+  }
+
   public void stop() {
     stopped.set(true);
     try {
@@ -102,6 +108,8 @@ public final class CounterWriter {
         output.text().lines().map(Long::valueOf).forEach(revisions::add);
         last.set(next);
         acknowledged.incrementAndGet();
+      } else {
+        errors.add(output.err().strip());
       }
     }
   }

@@ -37,7 +37,15 @@ final class NewSystemDiskDrill implements Drill {
     NodeReplacement replacement = new NodeReplacement(context, pi1, NODE);
     replacement.requestJoin();
     write(pi1, "meanwhile");
-    List<ApprovalList.Approval> approvals = replacement.replace();
+    CounterWriter writer = CounterWriter.ofFiles(pi1);
+    List<ApprovalList.Approval> approvals;
+    try {
+      approvals = replacement.replace();
+    } finally {
+      writer.stop();
+    }
+    context.check(writer.errors().isEmpty(), "writes on a healthy node failed: " + writer.errors());
+    context.log(writer.assertNoneLost());
     context.log(
         "  approvals requested: " + approvals.stream().map(ApprovalList.Approval::text).toList());
     context.check(

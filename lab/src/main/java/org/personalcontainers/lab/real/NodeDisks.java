@@ -83,6 +83,12 @@ record NodeDisks(Path directory) {
     HostFiles.move(temporary, system());
   }
 
+  /** Debian installs glusterd disabled. The node image enables it, for tests without a cluster. */
+  void disableGlusterd() {
+    String link = "/etc/systemd/system/multi-user.target.wants/glusterd.service";
+    HostCommand.of("debugfs", "-w", "-R", "rm " + link, system().toString()).runChecked();
+  }
+
   private static String attach(Path image) {
     return HostCommand.of("losetup", "-f", "--show", image.toString()).output();
   }

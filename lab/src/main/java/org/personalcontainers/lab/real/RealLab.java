@@ -229,12 +229,22 @@ public final class RealLab implements AutoCloseable {
    * Replaces the system disk and the brick disk with new ones. The name and address stay the same.
    */
   public void wipe(NodeName name) {
-    changeDisks(name, node -> node.disks().create(baseImageFor(node)));
+    changeDisks(
+        name,
+        node -> {
+          node.disks().create(baseImageFor(node));
+          node.disks().disableGlusterd();
+        });
   }
 
   /** Replaces the system disk with a new one and keeps the brick disk. */
   public void replaceSystemDisk(NodeName name) {
-    changeDisks(name, node -> node.disks().replaceSystem(baseImageFor(node)));
+    changeDisks(
+        name,
+        node -> {
+          node.disks().replaceSystem(baseImageFor(node));
+          node.disks().disableGlusterd();
+        });
   }
 
   /** Flushes the system disk and takes a snapshot of it. */

@@ -50,6 +50,29 @@ public final class StorageTlsPlanner implements ResourcePlanner {
     }
   }
 
+  /**
+   * Returns whether a handshake with the node's glusterd would fail. After one failed handshake, a
+   * Gluster process also drops its other connections, so mounts on healthy nodes would lose quorum.
+   */
+  public static boolean wouldFailHandshakes(PlanningInput input, NodeName node) {
+    Ledger ledger = input.ledger();
+    if (!ledger.usesStorageTls() || !hasVolumes(input) || ledger.lostNodes().contains(node)) {
+      return false;
+    }
+    Optional<String> name =
+        input
+            .storageTls(node)
+            .filter(tls -> tls.mode() == StorageTlsStatus.Mode.ON)
+            .flatMap(StorageTlsStatus::certificate)
+            .map(StorageTlsStatus.Certificate::name);
+    return name.isEmpty()
+        || input.spec().nodes().keySet().stream()
+            .filter(other -> !ledger.lostNodes().contains(other))
+            .flatMap(
+                other -> input.storageTls(other).flatMap(StorageTlsStatus::certificate).stream())
+            .anyMatch(certificate -> !certificate.trusted().contains(name.get()));
+  }
+
   static boolean hasVolumes(PlanningInput input) {
     return !input.ledger().volumes().values().stream()
         .allMatch(VolumeRecord.Local.class::isInstance);

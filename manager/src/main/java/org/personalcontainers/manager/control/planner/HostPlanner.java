@@ -22,6 +22,7 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.gluster.plan.StorageTlsPlanner;
 
 /** Plans the hosts file, firewall, glusterd unit and internal entry point of every node. */
 final class HostPlanner implements ResourcePlanner {
@@ -92,6 +93,9 @@ final class HostPlanner implements ResourcePlanner {
     boolean running =
         status.pool().ifKnown().isPresent() || input.ledger().peers().containsKey(node);
     Optional<Reason> blocker = running ? Optional.empty() : missingFirewall(input, node);
+    if (status.pool().ifKnown().isEmpty() && StorageTlsPlanner.wouldFailHandshakes(input, node)) {
+      blocker = Optional.of(new Reason.Prerequisite("storage TLS to be set up on " + node));
+    }
     blocker.ifPresentOrElse(
         reason -> builder.addWaiting(PlanSubject.Kind.GLUSTERD.unnamed(), node, reason),
         () ->
