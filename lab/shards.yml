@@ -112,6 +112,25 @@ lab:
 vm:
   - RealKernelTest
 
+block-volumes:
+  - BlockVolumesOnNodesTest
+  - RealBlockDevicesContractTest
+  - VolumeMoveOnNodesTest
+
+block-volumes-vm:
+  - BlockVolumeOnVmTest
+
+backups:
+  - BackupsOnNodesTest
+  - InterruptedBackupTest
+
+restores:
+  - BackupGuideTest
+  - DisasterRestoreTest
+
+floating-address:
+  - FloatingAddressOnNodesTest
+
 drills-restarts:
   - drill kill-processes --lab shared
   - drill reboot --lab shared
@@ -140,6 +159,9 @@ drills-storage:
   - drill move-brick
   - drill grow
   - drill grow-power-cut
+
+drills-databases:
+  - drill database-failover
 
 drills-recovery:
   - drill lost-raft-logs

@@ -29,9 +29,15 @@ jobs:
           - ui
           - lab
           - vm
+          - block-volumes
+          - block-volumes-vm
+          - backups
+          - restores
+          - floating-address
           - drills-restarts
           - drills-managers
           - drills-storage
+          - drills-databases
           - drills-recovery
           - drills-load
           - simulator

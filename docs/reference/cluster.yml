@@ -124,9 +124,16 @@ storage:
   # Type: true or false. Default: true for a new cluster; an existing or adopted cluster keeps its setting.
   tls: true
 
+  # true makes new named volumes of stacks block volumes, which survive the loss of a node. It adds
+  # the volume "blocks" to store them, with the replicas, nodes, arbiter and bricks of the volume at
+  # /opt/docker; to change these, list blocks under volumes. false keeps new named volumes on one
+  # node; while block volumes exist, you must then list blocks. No effect with the local driver.
+  # Type: true or false. Default: the first deployment that needs a block volume sets it to true.
+  block_volumes: true
+
   # Volumes, by name. docker exists unless another volume is mounted at /opt/docker; list it only to
   # change its settings.
-  # Type: mapping; names use lower-case letters, digits, - and _ ("all" is reserved). Default: only docker.
+  # Type: mapping; names use lower-case letters, digits, - and _ ("all" and "blocks" are reserved). Default: only docker.
   volumes:
     docker:
       # The mount point on every node. It must not be a system directory or overlap another mount
@@ -185,6 +192,11 @@ ingress:
   # The ingress nodes, which accept HTTP and HTTPS requests.
   # Type: all, or a list of nodes. Default: all.
   nodes: all
+
+  # The floating address, which is always on one node whose ingress responds. Forward your router's
+  # ports to it. It must be in the nodes' LAN, and outside the router's DHCP range.
+  # Type: IPv4 address. Default: none.
+  vip: 192.168.1.10
 
   # The ACME server that issues certificates. Use letsencrypt-staging for tests.
   # Type: letsencrypt, letsencrypt-staging, or an https:// directory URL. Default: letsencrypt.
@@ -335,6 +347,49 @@ alerts:
   # notifies you when the calls stop.
   # Type: URL or secret:NAME. Default: none.
   heartbeat: https://ping.example.org/abc
+
+# Backups with restic. `pcctl backup init` adds this section, and stores the credentials.
+# See docs/guides/backups.md.
+# Type: mapping. Default: none; there are no backups.
+backup:
+  # Where the backups are. To change it, run `pcctl backup init` again.
+  # Type: an absolute path, or a location such as s3:..., sftp:... or rest:.... Required.
+  repository: s3:s3.example.org/home
+
+  # When all stacks are backed up.
+  # Type: cron schedule, or never. Default: "0 3 * * *".
+  schedule: "0 3 * * *"
+
+  # When the last backups are restored into scratch space.
+  # Type: cron schedule, or never. Default: "0 4 * * sun".
+  restore_test: "0 4 * * sun"
+
+  # The time zone of the schedules.
+  # Type: time zone. Default: UTC.
+  time_zone: Europe/Berlin
+
+  # The backups that are kept, besides those of the last two days and those that a rollback needs.
+  # Type: mapping. Default: the values below.
+  keep:
+    # The number of days whose last backup is kept.
+    # Type: number. Default: 7.
+    daily: 7
+
+    # The number of weeks whose last backup is kept.
+    # Type: number. Default: 4.
+    weekly: 4
+
+    # The number of months whose last backup is kept.
+    # Type: number. Default: 6.
+    monthly: 6
+
+  # Whether the cluster deletes the other backups. An append-only repository needs false.
+  # Type: true or false. Default: true.
+  prune: true
+
+  # Set by `pcctl cluster restore`, and removed by `pcctl cluster resume`.
+  # Type: true or false. Default: false.
+  paused: true
 
 # Stacks that should be running, by name. Catalogue stacks are deployed automatically if all their
 # required settings are set here. Deploy others with `pcctl stack deploy`; the cluster status lists

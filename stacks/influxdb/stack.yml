@@ -9,6 +9,7 @@ x-notes: |
   Data source for Grafana: http://tasks.${PCCTL_STACK:-influxdb}_influxdb:8086, database telegraf, user admin
 services:
   influxdb:
+    labels: {org.personalcontainers.backup: "false"}
     image: influxdb:${INFLUXDB_VERSION}
     entrypoint: [sh, /start.sh]
     environment:
@@ -66,6 +67,7 @@ configs:
   start: {file: ./start.sh}
   telegraf: {file: ./telegraf.conf}
 volumes:
-  data: {}
+  # Metrics are written constantly and are not worth replicating.
+  data: {x-storage: local}
 networks:
   proxy_traefik: {external: true}

@@ -30,6 +30,7 @@ services:
       - -httpAuth.password=file:///run/secrets/admin_password
     secrets: [admin_password]
     volumes: [data:/data]
+    labels: {org.personalcontainers.backup: "false"}
     networks: [default, proxy_traefik]
     cap_drop: [ALL]
     deploy:
@@ -41,6 +42,7 @@ services:
         - traefik.http.services.${PCCTL_STACK:-logging}.loadbalancer.server.port=9428
         - traefik.http.services.${PCCTL_STACK:-logging}.loadbalancer.healthcheck.path=/health
   collector:
+    labels: {org.personalcontainers.backup: "false"}
     image: telegraf:${TELEGRAF_VERSION}
     init: true
     # Replaces the image's entry point, because only root can read Docker's log files.
@@ -73,7 +75,8 @@ configs:
 secrets:
   admin_password: {environment: ADMIN_PASSWORD}
 volumes:
-  data: {}
+  # Logs are written constantly, and must stay readable if the replicated storage fails.
+  data: {x-storage: local}
   positions: {}
 networks:
   proxy_traefik: {external: true}

@@ -37,7 +37,7 @@ services:
       - --storage.tsdb.retention.size=${RETENTION_SIZE}
       - --web.external-url=https://prometheus.${DOMAIN}${PCCTL_INTERNAL_PORT:+:${PCCTL_INTERNAL_PORT}}
     # Makes the agent on this node write the targets and a client certificate to the directory below.
-    labels: {org.personalcontainers.prometheus: "true"}
+    labels: {org.personalcontainers.prometheus: "true", org.personalcontainers.backup: "false"}
     volumes:
       - /var/lib/personal-containers/agent/prometheus:/etc/prometheus/cluster:ro
       - /var/lib/personal-containers/agent/prometheus/hosts:/etc/hosts:ro
@@ -63,6 +63,7 @@ services:
         - traefik.http.services.${PCCTL_STACK:-monitoring}-prometheus.loadbalancer.server.port=9090
   # Alertmanager has no login, so it is not on the ingress network. Grafana shows its alerts.
   alertmanager:
+    labels: {org.personalcontainers.backup: "false"}
     image: prom/alertmanager:${ALERTMANAGER_VERSION}
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml
@@ -176,8 +177,9 @@ networks:
   metrics: {driver: overlay}
   proxy_traefik: {external: true}
 volumes:
-  prometheus: {}
-  alertmanager: {}
+  # Alerts must keep working if the replicated storage fails.
+  prometheus: {x-storage: local}
+  alertmanager: {x-storage: local}
   grafana: {}
 secrets:
   admin_password: {environment: ADMIN_PASSWORD}

@@ -8,6 +8,7 @@ x-notes: Log in as admin. You do not need a Netdata Cloud account.
 x-netdata: &netdata
   image: netdata/netdata:${NETDATA_VERSION}
   environment: {DISABLE_TELEMETRY: "1"}
+  labels: {org.personalcontainers.backup: "false"}
   healthcheck:
     test: [CMD, curl, -fso, /dev/null, "http://127.0.0.1:19999/api/v1/info"]
     interval: 10s
@@ -96,8 +97,9 @@ configs:
         destination = tasks.parent:19999
         api key = 7d1f5c0e-3b6a-4e52-9a47-c08e2f6b91d3
 volumes:
-  parent: {}
-  metrics: {}
+  # Metrics are written constantly and are not worth replicating.
+  parent: {x-storage: local}
+  metrics: {x-storage: local}
   agent: {}
 networks:
   proxy_traefik: {external: true}

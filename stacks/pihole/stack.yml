@@ -44,8 +44,9 @@ services:
 networks:
   lan: {external: true, name: "${PCCTL_NETWORK_PIHOLE1:-lan}"}
 volumes:
-  data1: {}
-  data2: {}
+  # The two servers replace each other, and DNS must not depend on the replicated storage.
+  data1: {x-storage: local}
+  data2: {x-storage: local}
 configs:
   with-address: {file: ./with-address.sh}
 secrets:

@@ -43,7 +43,8 @@ services:
           - node.hostname ${WIREGUARD_NODE:+== }${WIREGUARD_NODE:-!= -}
       resources: {limits: {memory: 64M}}
 volumes:
-  keys: {}
+  # The server must stay on the node to which the router forwards its port.
+  keys: {x-storage: local}
 configs:
   server: {file: ./server.sh}
   client: {file: ./client.sh}

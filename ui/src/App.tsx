@@ -1,4 +1,5 @@
 import {
+  Archive,
   Boxes,
   Database,
   LayoutDashboard,
@@ -28,6 +29,7 @@ import {
 import { ActionHost, openAction } from "./components/actions";
 import { Button, Empty, ErrorNotice, Loading, Notice, Page, State } from "./components/basics";
 import { duration } from "./format";
+import { BackupsPage } from "./pages/BackupsPage";
 import { DeployPage } from "./pages/deploy/DeployPage";
 import { LoginPage } from "./pages/LoginPage";
 import { NodePage } from "./pages/NodePage";
@@ -45,6 +47,7 @@ const NAVIGATION = [
   { name: "Stacks", href: "/stacks", icon: Boxes },
   { name: "Deploy", href: "/deploy", icon: Rocket },
   { name: "Storage", href: "/storage", icon: Database },
+  { name: "Backups", href: "/backups", icon: Archive },
   { name: "Settings", href: "/settings", icon: Settings },
 ];
 
@@ -197,6 +200,7 @@ function Shell() {
               <Route path="/stacks/:name/:tab?" component={StackPage} />
               <Route path="/deploy/:tab?/:entry?" component={DeployPage} />
               <Route path="/storage" component={StoragePage} />
+              <Route path="/backups" component={BackupsPage} />
               <Route path="/settings/:tab?" component={SettingsPage} />
               <Route default component={NotFoundPage} />
             </Router>

@@ -148,13 +148,14 @@ test("scales an app and rolls it back", async ({ page }) => {
 test("deploys a compose file after an error at its line, and edits it", async ({ page }) => {
   await logIn(page);
   await visit(page, "/deploy/compose");
-  const file = `services:\n  web:\n    image: ${setting("PC_IMAGE")}\n    volumes: [data:/data]\nvolumes:\n  data: {}\n`;
+  const file = `services:\n  web:\n    image: ${setting("PC_IMAGE")}\n    volumes: [data:/data]\nvolumes:\n  data: {x-storage: local}\n`;
   await page.getByLabel("Stack name").fill("wiki");
   await page.getByRole("textbox", { name: "Compose file" }).fill(file.replace("image", "imagee"));
   await expect(page.getByRole("alert")).toContainText("Line 3");
   await checkScreen(page, "compose");
   await page.getByRole("textbox", { name: "Compose file" }).fill(file);
   await button(page, "Show plan").click();
+  await expect(dialog(page)).toContainText("Local volume on pi");
   await deploy(page, "Deploy", "wiki");
 
   await link(page, "Show stack").click();
@@ -391,6 +392,53 @@ test("is served through the ingress, where a session moves to another manager", 
   } finally {
     startManager(manager);
   }
+});
+
+test("sets and removes the floating address", async ({ page }) => {
+  const address = on("pi1", "sh", "-c", "getent hosts pi2").replace(/\.\d+\s[^]*/, ".9");
+  await logIn(page);
+  await visit(page, "/nodes");
+  await button(page, "Set address").click();
+  await dialog(page).getByLabel("Address", { exact: true }).fill(address);
+  await press(page, "Show plan");
+  await expect(dialog(page)).toContainText("run keepalived", SLOW);
+  await press(page, "Apply");
+  await expect(page.getByText(`${address} is on pi`)).toBeVisible(SLOW);
+  await checkScreen(page, "floating-address");
+  on("pi1", "pcctl", "cluster", "vip", "none", "--yes");
+  await expect(page.getByText(`${address} is on`)).toBeHidden(SLOW);
+});
+
+test("sets up backups, and downloads and restores a file", async ({ page }) => {
+  const create =
+    "ssh-keygen -qt ed25519 -N '' -f /root/key && mkdir -p /root/.ssh && cat /root/key.pub >> /root/.ssh/authorized_keys";
+  const key = on("pi1", "sh", "-c", `${create} && echo saved > /opt/docker/note && cat /root/key`);
+  await logIn(page);
+  await link(page, "Backups").click();
+  await button(page, "Set up backups").click();
+  await dialog(page).getByLabel("Repository", { exact: true }).fill("sftp:root@pi1:/root/backups");
+  await dialog(page).getByLabel("Private SSH key").fill(key);
+  await checkScreen(page, "backup-form");
+  await press(page, "Set up");
+  await expect(button(page, "Download the recovery sheet")).toBeVisible(SLOW);
+  await press(page, "Close");
+  const browse = page
+    .getByRole("row", { name: "Cluster and shared files" })
+    .getByRole("button", { name: "Browse" });
+  await expect(browse).toBeVisible(SLOW);
+  await expect(page.getByRole("heading", { name: "Running" })).toBeHidden(SLOW);
+  await checkScreen(page, "backups");
+
+  on("pi1", "rm", "/opt/docker/note");
+  await browse.click(SLOW);
+  await button(page, "Open /opt/docker").click(SLOW);
+  const download = page.waitForEvent("download", SLOW);
+  await button(page, "Download /opt/docker/note").click(SLOW);
+  expect((await (await (await download).createReadStream()).toArray()).join("")).toBe("saved\n");
+  await button(page, "Restore /opt/docker/note").click();
+  await expect(dialog(page)).toContainText("Nothing is overwritten", SLOW);
+  await press(page, "Restore");
+  await expect.poll(() => on("pi1", "ls", "/opt/docker"), SLOW).toContain("note");
 });
 
 test("shows a finding while a node has no power", async ({ page }) => {

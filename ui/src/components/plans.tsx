@@ -1,5 +1,6 @@
-import { hasRole, type Schemas } from "../api/client";
+import { api, data, hasRole, type Schemas } from "../api/client";
 import { stacks } from "../api/live";
+import { refresh, useQuery } from "../api/useQuery";
 import { percent, printable, sentence, withoutDigest } from "../format";
 import type { Action } from "./actions";
 import { AppLinks, Copyable, Diff, Meter, Notice, Remedy, State, Table } from "./basics";
@@ -36,6 +37,15 @@ function fieldDiff({ field, kind, before, after, masked }: Schemas["ServiceField
   return (kind === "add" ? "" : line("-", before)) + (kind === "remove" ? "" : line("+", after));
 }
 
+const STORAGE_KINDS: Record<Schemas["MountStorage"]["kind"], string> = {
+  block: "Block volume",
+  shared: "Cluster volume",
+  local: "Local volume",
+  host: "Path on the node",
+  external: "External volume",
+  temporary: "Temporary",
+};
+
 function StackPlan({ result }: { result: StackResult }) {
   return (
     <>
@@ -59,6 +69,21 @@ function StackPlan({ result }: { result: StackResult }) {
               {action === "create" && <small>Created empty if it is missing</small>}
             </>
           ),
+        }}
+      />
+      <Table
+        rows={result.storage}
+        columns={{
+          Mount: ({ service, target }) => `${service}:${printable(target)}`,
+          Storage: ({ kind, source, node }) => (
+            <>
+              {STORAGE_KINDS[kind]}
+              {node && ` on ${node}`}
+              <small>{printable(source)}</small>
+            </>
+          ),
+          "Survives node loss": ({ survivesNodeLoss }) =>
+            survivesNodeLoss === undefined ? "–" : survivesNodeLoss ? "Yes" : "No",
         }}
       />
       {result.notices.map((notice) => (
@@ -102,9 +127,28 @@ function DeployProgress({ result }: { result: StackResult }) {
   const failed = isCurrent && (gate?.status === "failed" || stack.state === "rolled-back");
   const done =
     isCurrent && gate?.status !== "pending" && ["running", "completed", "modified"].includes(stack.state);
+  const backup = useQuery(
+    async () =>
+      result.backup &&
+      data(api.GET("/v1/operations/{operation}", { params: { path: { operation: result.backup } } })),
+    refresh.onEvent,
+  ).value;
   return (
     <>
-      {rollback ? (
+      {backup && backup.state !== "succeeded" ? (
+        <Notice
+          tone={backup.state === "running" ? "info" : "bad"}
+          title={
+            backup.state === "running"
+              ? "Backing up the data first…"
+              : "The backup before the update has failed."
+          }
+        >
+          <p class="prose">
+            {printable(backup.message ?? "The cluster continues if you close this dialog.")}
+          </p>
+        </Notice>
+      ) : rollback ? (
         <Notice tone="bad" title={`The update failed and was rolled back to revision ${rollback.to}.`}>
           <HealthProblems problems={rollback.problems} />
         </Notice>

@@ -28,7 +28,7 @@ const checkSafety = (node: string): Action => ({
   title: `Is it safe to unplug ${node}?`,
   command: () => pcctl("node safe", node),
   async preview() {
-    const { safe, reasons, pinnedServices } = await data(
+    const { safe, reasons, pinnedServices, movingVolumes } = await data(
       api.GET("/v1/nodes/{node}/safety", { params: { path: { node } } }),
     );
     return (
@@ -41,6 +41,11 @@ const checkSafety = (node: string): Action => ({
             <p>{sentence(reason)}</p>
           ))}
         </Notice>
+        {movingVolumes.length > 0 && (
+          <Notice tone="info" title="These volumes move to another node, and their services restart there:">
+            <p>{movingVolumes.join(", ")}</p>
+          </Notice>
+        )}
         {pinnedServices.length > 0 && (
           <Notice tone="warning" title="These services cannot move, and stop while the node is off:">
             <p>{pinnedServices.map(({ stack, service }) => `${stack}/${service}`).join(", ")}</p>
@@ -55,7 +60,7 @@ const setAvailability = (node: string, verb: "drain" | "activate"): Action => ({
   title: `${verb === "drain" ? "Drain" : "Activate"} ${node}`,
   description:
     verb === "drain"
-      ? "Its tasks stop and start again on other nodes. Its bricks stay online."
+      ? "Its tasks and its floating address move to other nodes. Databases stop briefly. Its bricks stay online."
       : "The node can run tasks again.",
   confirm: verb === "drain" ? "Drain" : "Activate",
   command: () => pcctl(`node ${verb}`, node),

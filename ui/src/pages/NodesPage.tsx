@@ -1,8 +1,11 @@
+import { api } from "../api/client";
 import { status } from "../api/live";
+import { type Action, ActionButton } from "../components/actions";
 import { Card, Command, Meter, Page, Table, Tag } from "../components/basics";
 import { NodeState, PendingDecisions, sortedNodes, usageOf } from "../components/cluster";
+import { specChange } from "../components/plans";
 import { nodeMetrics } from "../components/usage";
-import { percent, printable } from "../format";
+import { pcctl, percent, printable } from "../format";
 
 export const Labels = ({ labels }: { labels: Record<string, string> }) => (
   <span class="row">
@@ -25,8 +28,25 @@ function Usage({ node, metric }: { node: string; metric: string }) {
   );
 }
 
+const setVip = (current = ""): Action => ({
+  title: "Set the floating address",
+  confirm: "Apply",
+  fields: [
+    {
+      name: "address",
+      label: "Address",
+      initial: current,
+      hint: "A free IPv4 address of the LAN, outside the router's DHCP range. Leave it empty to remove it.",
+    },
+  ],
+  command: ({ address }) => pcctl("cluster vip", address || "none"),
+  ...specChange((query, { address }) =>
+    api.PUT("/v1/spec/vip", { params: { query }, body: { address: address?.trim() || undefined } }),
+  ),
+});
+
 export function NodesPage() {
-  const { leader } = status.value!;
+  const { leader, vip } = status.value!;
   return (
     <Page title="Nodes">
       <PendingDecisions />
@@ -50,6 +70,23 @@ export function NodesPage() {
             Labels: ({ labels }) => <Labels labels={labels} />,
           }}
         />
+      </Card>
+      <Card
+        title="Floating address"
+        actions={
+          <ActionButton needs="admin" action={() => setVip(vip?.address)}>
+            Set address
+          </ActionButton>
+        }
+      >
+        {vip && (
+          <p>
+            <strong>{vip.address}</strong> is on {vip.holders.join(", ") || "no reachable node"}.
+          </p>
+        )}
+        <p class="muted">
+          A floating address moves to another node when its node fails. Forward your router's ports to it.
+        </p>
       </Card>
       <Card title="Add a node">
         <p class="muted">

@@ -1,5 +1,6 @@
-import { Database, FolderOpen, HardDrive, Pin } from "lucide-preact";
+import { Database, FolderOpen, HardDrive } from "lucide-preact";
 import { api, data, hasRole, type Schemas } from "../api/client";
+import { status } from "../api/live";
 import { refresh, useQuery } from "../api/useQuery";
 import { ActionButton, type Action } from "../components/actions";
 import {
@@ -19,6 +20,7 @@ import {
 } from "../components/basics";
 import { Findings, Operation, PendingDecisions } from "../components/cluster";
 import { optionsOf, type Values } from "../components/fields";
+import { deleteVolume, moveVolume } from "../components/volumes";
 import { bytes, duration, pcctl, percent, plural, printable } from "../format";
 
 type Item = Schemas["VolumeStatusList.Item"];
@@ -63,7 +65,7 @@ function replicate({ name: volume, bricks }: Schemas["VolumeList.Volume"]): Acti
     ],
     command: ({ from }) => pcctl("volume replicate", volume, from && "--from", from),
     async preview({ from }) {
-      const { directories, source, restarts, specDiff } = await send(true, from);
+      const { directories, source, restarts, specDiff, localVolumes } = await send(true, from);
       return (
         <>
           <Table
@@ -76,6 +78,11 @@ function replicate({ name: volume, bricks }: Schemas["VolumeList.Volume"]): Acti
           />
           {restarts.length > 0 && (
             <Notice tone="warning" title={`These services restart once: ${restarts.join(", ")}`} />
+          )}
+          {localVolumes.length > 0 && (
+            <Notice tone="info" title={`These volumes stay on one node: ${localVolumes.join(", ")}`}>
+              <p>To replicate them too, move them to block volumes afterwards, under Named volumes.</p>
+            </Notice>
           )}
           {specDiff && <Diff text={specDiff} />}
         </>
@@ -315,10 +322,27 @@ export function StoragePage() {
           )
         }
       </Loaded>
-      <Card title="Pinned volumes">
+      <Card
+        title="Named volumes"
+        actions={
+          <>
+            <ActionButton needs="admin" action={() => moveVolume()}>
+              Move a directory
+            </ActionButton>
+            <ActionButton needs="admin" action={() => deleteVolume()}>
+              Delete a directory
+            </ActionButton>
+          </>
+        }
+      >
+        {status.value?.operations
+          ?.filter(({ kind, volume }) => !volume && kind.endsWith("-volume"))
+          .map((operation) => (
+            <Operation key={operation.id} operation={operation} />
+          ))}
         <p class="muted">
-          A named Docker volume exists on one node only. It is not replicated, and its service stays on that
-          node.
+          A block volume is replicated, and moves to another node with its services. A local volume exists on
+          one node only, and its services stay there.
         </p>
         <Loaded query={named}>
           {(value) => (
@@ -326,12 +350,32 @@ export function StoragePage() {
               rows={value.named}
               columns={{
                 Name: ({ name }) => <span class="name">{printable(name)}</span>,
-                Node: ({ node }) => <NodeLink name={node} />,
+                Kind: ({ kind }) => <Tag>{kind}</Tag>,
+                Node: ({ node }) => (node ? <NodeLink name={node} /> : "–"),
                 Stack: ({ stack }) => (stack ? <a href={`/stacks/${stack}`}>{stack}</a> : "–"),
                 Size: ({ sizeBytes }) => (sizeBytes === undefined ? "–" : bytes(sizeBytes)),
+                Used: ({ usedPercent }) => (usedPercent === undefined ? "–" : `${usedPercent}%`),
+                Limit: ({ limitBytes }) => (limitBytes === undefined ? "–" : bytes(limitBytes)),
+                Copies: ({ onlineCopies, copies }) => `${onlineCopies}/${copies}`,
                 Status: ({ state }) => <State value={state} />,
+                Actions: ({ name, state }) => (
+                  <span class="row">
+                    <ActionButton needs="admin" aria-label={`Move ${name}`} action={() => moveVolume(name)}>
+                      Move
+                    </ActionButton>
+                    {state !== "in-use" && (
+                      <ActionButton
+                        needs="admin"
+                        aria-label={`Delete ${name}`}
+                        action={() => deleteVolume(name)}
+                      >
+                        Delete
+                      </ActionButton>
+                    )}
+                  </span>
+                ),
               }}
-              empty={<Empty icon={Pin} title="No pinned volumes" />}
+              empty={<Empty icon={Database} title="No named volumes" />}
             />
           )}
         </Loaded>

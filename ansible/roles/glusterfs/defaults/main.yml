@@ -1,4 +1,4 @@
 ---
 glusterfs_packages:
-  Debian: [glusterfs-server, glusterfs-client, nftables]
-  Archlinux: [glusterfs, nftables]
+  Debian: [glusterfs-server, glusterfs-client, nftables, rsync, restic, sqlite3, keepalived]
+  Archlinux: [glusterfs, nftables, rsync, restic, sqlite]

@@ -7,6 +7,7 @@ import { ActionButton, type Action } from "../../components/actions";
 import { AppLinks, Empty, Page, State, Tabs, Tag } from "../../components/basics";
 import { isApp, withFindings } from "../../components/cluster";
 import { Passwords, stackChange } from "../../components/plans";
+import { Deletion, needsApproval } from "../../components/volumes";
 import { pcctl } from "../../format";
 import { ComposeTab } from "./ComposeTab";
 import { HistoryTab } from "./HistoryTab";
@@ -27,6 +28,8 @@ const TABS = [
 
 function actionsOf(stack: string) {
   const path = { stack };
+  const deleteVolumes = (dry_run: boolean) =>
+    data(api.DELETE("/v1/stacks/{stack}/volumes", { params: { path, query: { dry_run } } }));
   return {
     restart: {
       title: `Restart ${stack}`,
@@ -63,6 +66,18 @@ function actionsOf(stack: string) {
         (query) => api.DELETE("/v1/stacks/{stack}", { params: { path, query } }),
         `Removing ${stack}.`,
       ),
+    },
+    removeWithVolumes: {
+      title: `Remove ${stack} and delete its volumes`,
+      loses:
+        "The stack, its history and the data in its named volumes are deleted. Bind-mounted directories are kept.",
+      confirm: "Remove",
+      command: () => pcctl("stack rm", stack, "--volumes"),
+      preview: async () => <Deletion operation={await deleteVolumes(true)} />,
+      async run() {
+        await api.DELETE("/v1/stacks/{stack}", { params: { path } });
+        return needsApproval(await deleteVolumes(false));
+      },
     },
     passwords: {
       title: `Show the passwords of ${stack}`,
@@ -125,6 +140,9 @@ function StackActions({ stack, owner }: StackProps & { owner?: string }) {
       </ActionButton>
       <ActionButton needs="deployer" icon={Trash2} action={() => actions.remove}>
         Remove
+      </ActionButton>
+      <ActionButton needs="admin" icon={Trash2} action={() => actions.removeWithVolumes}>
+        Remove with volumes
       </ActionButton>
     </>
   );

@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.personalcontainers.agent.backup.RepositoryEndpoints;
 import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
 import org.personalcontainers.agent.doctor.DiagnosticsEndpoint;
@@ -65,6 +66,7 @@ import org.personalcontainers.agent.usage.UsageEndpoint;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
@@ -287,7 +289,7 @@ final class Agent implements AutoCloseable {
 
   /** The address of the internal entry point can appear at any time, for example with a VPN. */
   private void followAddresses() {
-    if (host.refreshInternalIngress()) {
+    if (host.refreshAddresses()) {
       wake();
     }
   }
@@ -378,6 +380,9 @@ final class Agent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, (_, request) -> registry(request)),
             AgentRoute.of(AgentEndpoints.PROBE_INTERNAL_INGRESS, swarm::probeInternalIngress),
             AgentRoute.of(AgentEndpoints.PROBE_INGRESS, swarm::probeIngress),
+            AgentRoute.of(
+                AgentEndpoints.CHECK_VIP,
+                (_, config) -> new ProbeResponse.Address(host.vipProblem(config))),
             uploads.route(),
             AgentRoute.of(
                 AgentEndpoints.READ_BRICK_FILES,
@@ -386,6 +391,7 @@ final class Agent implements AutoCloseable {
                 AgentEndpoints.GET_SUPPORT_FILES, _ -> new SupportFilesEndpoint(runner).collect()),
             fenced.wrap(new ManagerMembershipProxy(manager, paths.managerSocket()).route()),
             fenced.wrap(AgentRoute.of(AgentEndpoints.STOP_MANAGER, _ -> manager.stop())))
+        .add(Permission.EXECUTE, new RepositoryEndpoints().routes())
         .add(
             Permission.ROUTES,
             RoutingSnapshotEndpoint.forDaemon(socket, largeResponseLock).route(),

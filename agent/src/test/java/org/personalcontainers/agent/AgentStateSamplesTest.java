@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.agent.block.LoopDevices;
 import org.personalcontainers.agent.jobs.FenceStore;
 import org.personalcontainers.agent.jobs.FileFenceStore;
 import org.personalcontainers.agent.jobs.RevokedKeysFile;
@@ -22,6 +23,7 @@ import org.personalcontainers.agent.join.MembershipStore;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.transport.identity.TlsIdentity;
@@ -52,6 +54,12 @@ final class AgentStateSamplesTest {
     assertEquals(new JobStatus.Succeeded("done"), JsonCodec.stored(JobStatus.class).read(job));
     byte[] bundle = Files.readAllBytes(SAMPLES.resolve("ingress.json"));
     assertEquals(1, JsonCodec.stored(CertificateBundle.class).read(bundle).certificates().size());
+    byte[] blocks = Files.readAllBytes(SAMPLES.resolve("blocks.json"));
+    assertEquals(
+        7, JsonCodec.stored(LoopDevices.BlockState.class).read(blocks).fence().generation());
+    byte[] vip = Files.readAllBytes(SAMPLES.resolve("vip.json"));
+    assertEquals(
+        "192.168.1.10", JsonCodec.stored(FloatingAddress.class).read(vip).address().value());
     byte[] internal = Files.readAllBytes(SAMPLES.resolve("internal-ingress.json"));
     assertEquals(
         "10.12.0.1 port 8443", JsonCodec.stored(InternalIngress.class).read(internal).toString());
@@ -78,9 +86,13 @@ final class AgentStateSamplesTest {
             "JoinFileLoader"));
     assertEquals(
         Set.of(
+            "BackupJobs",
+            "DatabaseContainer",
             "FileFenceStore",
             "InternalIngressForwarder",
             "JobFiles",
+            "KeepalivedUnit",
+            "LoopDevices",
             "MembershipStore",
             "RevokedKeysFile",
             "TraefikConfigWriter"),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.alert.AlertCommands;
 import org.personalcontainers.cli.app.AppCommands;
+import org.personalcontainers.cli.backup.BackupCommands;
 import org.personalcontainers.cli.cert.CertCommands;
 import org.personalcontainers.cli.cluster.ClusterCommands;
 import org.personalcontainers.cli.command.CliCommand;
@@ -44,6 +45,7 @@ record CommandDispatcher(CliConsole console) {
         new Subcommand<>("node", "Manage nodes", new NodeCommands()),
         new Subcommand<>("network", "Manage networks", new NetworkCommands()),
         new Subcommand<>("volume", "Manage volumes", new VolumeCommands()),
+        new Subcommand<>("backup", "Make, test and restore backups", new BackupCommands()),
         new Subcommand<>("stack", "Manage stacks", new StackCommands()),
         new Subcommand<>("app", "Manage single-image apps", new AppCommands()),
         new Subcommand<>("secret", "Manage secrets", new SecretCommands()),

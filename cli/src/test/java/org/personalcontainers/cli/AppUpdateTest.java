@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.spec.BlockVolumeName;
 
 /** Tests {@code pcctl app update}, repeated deployments and their plans against the real API. */
 final class AppUpdateTest extends ShopStackFixture {
@@ -53,10 +54,11 @@ final class AppUpdateTest extends ShopStackFixture {
   }
 
   @Test
-  void keepsNamedVolumeOnItsNode() throws IOException {
+  void namedVolumeIsBlockVolume() throws IOException {
     succeed(DEPLOY + " -v data:/data");
     assertEquals(List.of("+ environment.B: b"), changes(succeed(UPDATE + " -e B=b")));
-    assertTrue(documentText("stack/shop/2").contains("org.personalcontainers.node: pi1"));
+    assertTrue(
+        documentText("stack/shop/2").contains(new BlockVolumeName("shop_data").constraint()));
   }
 
   @Test

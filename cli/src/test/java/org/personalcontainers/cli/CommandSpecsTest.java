@@ -45,7 +45,10 @@ final class CommandSpecsTest {
           "check",
           "completion",
           "diff",
+          "download",
           "events",
+          "files",
+          "sheet",
           "history",
           "logs",
           "ls",
@@ -109,13 +112,13 @@ final class CommandSpecsTest {
         .forEach(line -> assertDoesNotThrow(() -> line.formatted(), line));
   }
 
-  /** The completion command prints a script. */
+  /** Two commands print a script or a file. */
   @ParameterizedTest
   @MethodSource("commands")
   void everyCommandHasOutputOption(Subcommand<CliCommand> command) {
-    boolean isScript = command.name().equals("completion");
+    boolean isRaw = Set.of("completion", "download").contains(command.name());
     assertEquals(
-        !isScript, command.target().spec().optionsMap().containsKey("--output"), command.name());
+        !isRaw, command.target().spec().optionsMap().containsKey("--output"), command.name());
   }
 
   @ParameterizedTest

@@ -100,6 +100,13 @@ final class RelativeBindMountTest extends ShopStackFixture {
         ./html       /opt/docker/services/shop/html         Upload
         ./state.db   /opt/docker/services/shop/state.db     Upload
         ~/music      /opt/docker/services/shop/_home/music  Upload
+
+        SERVICE  PATH  STORAGE  SOURCE                                 SURVIVES NODE LOSS
+        web      /h    Shared   /opt/docker/services/shop/html         Yes
+        web      /a    Shared   /opt/docker/services/shop/acme.json    Yes
+        web      /s    Shared   /opt/docker/services/shop/state.db     Yes
+        web      /m    Shared   /opt/docker/services/shop/_home/music  Yes
+        web      /u    Shared   /opt/docker/services/shop/_parent/up   Yes
         """,
         result.out(),
         result.err());

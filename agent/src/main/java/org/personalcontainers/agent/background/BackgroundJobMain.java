@@ -58,7 +58,7 @@ public final class BackgroundJobMain implements JobContext {
 
   private JobStatus execute() {
     try {
-      return new JobStatus.Succeeded(JobPrograms.run(files.input(id), this));
+      return new JobStatus.Succeeded(JobPrograms.run(files, id, this));
     } catch (IOException | InterruptedException | RuntimeException e) {
       e.printStackTrace();
       String message = e instanceof IOException io ? IoErrorText.of(io) : e.toString();

@@ -8,9 +8,12 @@ import java.time.InstantSource;
 import org.personalcontainers.agent.host.DirectorySpaceEndpoint;
 import org.personalcontainers.agent.mount.MountRemover;
 import org.personalcontainers.agent.mount.MountServerUpdater;
+import org.personalcontainers.agent.system.JobFiles;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BrickChecksums;
+import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.gluster.host.BrickChecksumCalculator;
 import org.personalcontainers.gluster.host.HealJobs;
@@ -24,9 +27,11 @@ final class JobPrograms {
   private JobPrograms() {}
 
   /** Runs the job and returns its result. The message of an exception is shown to the user. */
-  static String run(BackgroundJob job, JobContext context)
+  static String run(JobFiles files, JobId id, JobContext context)
       throws IOException, InterruptedException {
-    return switch (job) {
+    return switch (files.input(id)) {
+      case BackgroundJob.Backup(BackupJob job) ->
+          new BackupJobs(context, id, files.access(id)).run(job);
       case BackgroundJob.UnmountVolume unmount -> {
         new MountRemover(Path.of("/"), context.runner()).remove(unmount.sources());
         yield "";
@@ -46,6 +51,10 @@ final class JobPrograms {
         new MountServerUpdater(Path.of("/"), context.runner()).update(servers);
         yield "";
       }
+      case BackgroundJob.MeasureData(var location) -> new DataJobs(context).measure(location);
+      case BackgroundJob.AwaitUnused(var locations) -> new DataJobs(context).awaitUnused(locations);
+      case BackgroundJob.CopyFiles copy -> new DataJobs(context).copy(copy);
+      case BackgroundJob.DeleteFiles(var location) -> new DataJobs(context).delete(location);
       case BackgroundJob.RestartGlusterd _ -> context.run("systemctl", "try-restart", "glusterd");
       case BackgroundJob.MeasureSpace(var directory) ->
           new String(

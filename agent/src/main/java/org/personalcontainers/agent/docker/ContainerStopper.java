@@ -39,8 +39,17 @@ public final class ContainerStopper {
   }
 
   public List<Container> running() throws IOException {
+    return inspect(api.get("/containers/json"));
+  }
+
+  /** Returns the running containers that mount the Docker volume. */
+  public List<Container> using(String volume) throws IOException {
+    return inspect(api.list("/containers/json", "volume", List.of(volume)));
+  }
+
+  private List<Container> inspect(DockerApiResponse list) throws IOException {
     List<Container> running = new ArrayList<>();
-    for (JsonNode listed : body(api.get("/containers/json"))) {
+    for (JsonNode listed : body(list)) {
       String id = listed.path("Id").asText();
       if (api.get("/containers/" + id + "/json") instanceof DockerApiResponse.Ok(JsonNode json)) {
         JsonNode labels = json.at("/Config/Labels");

@@ -374,6 +374,24 @@ public final class DockerEngine implements DockerDaemon {
   }
 
   @Override
+  public DaemonResult replaceTasks(StackName stack, ServiceName name, long version) {
+    return api.getAndApply(
+        "/services/" + stack + "_" + name,
+        service -> {
+          if (SwarmNodeMapper.version(service) != version) {
+            return new DaemonResult.Outdated("service " + name + " has changed");
+          }
+          ObjectNode spec = service.path("Spec").deepCopy();
+          spec.withObject("/TaskTemplate")
+              .put("ForceUpdate", spec.at("/TaskTemplate/ForceUpdate").asLong() + 1);
+          return DockerResults.from(
+              api.post(
+                  "/services/%s/update?version=%d".formatted(service.path("ID").asText(), version),
+                  spec));
+        });
+  }
+
+  @Override
   public DaemonResult unpin(StackName stack, ServiceName service) {
     return LocalDataPlacement.unpin(api, stack, service);
   }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.HostSystem;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.HostStep;
@@ -17,7 +18,8 @@ record HostStepExecutor(HostSystem host, StepPayload payload) {
 
   private StepResult execute(HostStep step, HostStatus status) {
     return switch (step) {
-      case HostStep.StartJob start -> StepResults.from(host.startJob(start.id(), start.job()));
+      case HostStep.StartJob start ->
+          StepResults.from(host.startJob(start.id(), start.job(), payload.repository()));
       case HostStep.RemoveJob remove -> StepResults.from(host.removeJob(remove.id()));
       case HostStep.WriteHosts write when status.hosts().equals(write.hosts()) ->
           StepResults.done();
@@ -49,6 +51,10 @@ record HostStepExecutor(HostSystem host, StepPayload payload) {
           when status.storageTlsOrNone().mode() == StorageTlsStatus.Mode.of(set.enabled()) ->
           StepResults.done();
       case HostStep.SetStorageTls set -> StepResults.from(host.setStorageTls(set.enabled()));
+      case HostStep.ConfigureVip configure ->
+          StepResults.from(
+              host.configureVip(configure.config(), configure.isNew()),
+              "for ingress.vip, " + FloatingAddress.REMEDY);
       case HostStep.ConfigureInternalIngress configure ->
           StepResults.from(host.configureInternalIngress(configure.config()));
       case HostStep.SetDockerGid setGid when status.dockerGid().equals(Optional.of(setGid.gid())) ->

@@ -102,6 +102,13 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
         .anyMatch(content -> !stack.compose().contains(content.value()));
   }
 
+  StepResult replaceTasks(SwarmStep.ReplaceTasks step) {
+    return SwarmStepExecutor.withSwarm(
+        docker,
+        step.swarm(),
+        _ -> StepResults.from(docker.replaceTasks(step.stack(), step.service(), step.version())));
+  }
+
   StepResult unpin(SwarmStep.UnpinService step) {
     return SwarmStepExecutor.withSwarm(
         docker, step.swarm(), _ -> StepResults.from(docker.unpin(step.stack(), step.service())));

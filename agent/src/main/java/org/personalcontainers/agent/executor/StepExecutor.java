@@ -5,6 +5,7 @@ import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
@@ -27,6 +28,7 @@ public final class StepExecutor {
   private final GlusterPoolStepExecutor pool;
   private final LocalStorageStepExecutor localStorage;
   private final RecoveryStepExecutor recovery;
+  private final HostSystem system;
 
   /**
    * Creates an executor for one step request.
@@ -45,6 +47,7 @@ public final class StepExecutor {
     this.membership = new SwarmMembershipStepExecutor(docker, tokens);
     this.swarm = new SwarmStepExecutor(docker);
     this.recovery = new RecoveryStepExecutor(docker, gluster);
+    this.system = host;
     this.networks = new NetworkStepExecutor(docker);
     this.stacks = new StackStepExecutor(docker, host, payload);
     this.pool = new GlusterPoolStepExecutor(node, gluster, host);
@@ -58,6 +61,7 @@ public final class StepExecutor {
     }
     return switch (step) {
       case HostStep hostStep -> host.execute(hostStep);
+      case BlockStep blockStep -> new BlockStepExecutor(system.blocks()).execute(blockStep);
       case SwarmStep swarmStep -> execute(swarmStep);
       case StorageStep.PoolStep poolStep -> pool.execute(poolStep);
       case StorageStep.RestorePeer restore -> localStorage.restorePeer(restore);
@@ -94,6 +98,7 @@ public final class StepExecutor {
       case SwarmStep.CreateMacvlan create -> networks.createMacvlan(create);
       case SwarmStep.DeployStack deploy -> stacks.deploy(deploy);
       case SwarmStep.RemoveStack remove -> stacks.remove(remove);
+      case SwarmStep.ReplaceTasks replace -> stacks.replaceTasks(replace);
       case SwarmStep.UnpinService unpin -> stacks.unpin(unpin);
     };
   }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.personalcontainers.agent.block.LoopDevices;
 import org.personalcontainers.agent.docker.ContainerStopper;
 import org.personalcontainers.agent.firewall.NftablesFirewall;
 import org.personalcontainers.agent.gluster.BrickDirectories;
@@ -18,6 +19,7 @@ import org.personalcontainers.agent.gluster.GlusterTlsConfigurer;
 import org.personalcontainers.agent.gluster.GlusterdUnitConfigurer;
 import org.personalcontainers.agent.ingress.ChallengeResponder;
 import org.personalcontainers.agent.ingress.InternalIngressForwarder;
+import org.personalcontainers.agent.ingress.KeepalivedUnit;
 import org.personalcontainers.agent.ingress.TraefikConfigWriter;
 import org.personalcontainers.agent.mount.MountController;
 import org.personalcontainers.agent.mount.MountSuspender;
@@ -30,15 +32,18 @@ import org.personalcontainers.agent.network.MacvlanHostInterfaces;
 import org.personalcontainers.agent.network.MacvlanParentInterfaces;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdJobs;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.port.BlockDevices;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -75,8 +80,10 @@ public final class LinuxHost implements HostSystem {
   private final MountController mounts;
   private final MountSwitcher switcher;
   private final SystemdJobs jobs;
+  private final BlockDevices blocks;
   private final TraefikConfigWriter ingress;
   private final InternalIngressForwarder internalIngress;
+  private final KeepalivedUnit keepalived;
   private final CachedFact<Optional<SortedSet<IpAddress>>> firewallFact;
   private final CachedFact<HostStatus.GlusterdUnit> glusterdFact;
   private final CachedFact<MachineStatus> machine;
@@ -101,9 +108,11 @@ public final class LinuxHost implements HostSystem {
     this.bricks = new BrickDirectories(files, runner);
     this.mounts = new MountController(files, runner);
     this.switcher = new MountSwitcher(files, runner, mounts);
+    this.blocks = new LoopDevices(files, runner, cacheTtl);
     this.jobs = new SystemdJobs(files, runner);
     this.ingress = new TraefikConfigWriter(files, new DockerBridge(runner), responder);
     this.internalIngress = new InternalIngressForwarder(files, runner);
+    this.keepalived = new KeepalivedUnit(files, runner);
     this.firewallFact = new CachedFact<>(cacheTtl, System::nanoTime, () -> toFact(firewall::read));
     MachineInspector inspector =
         new MachineInspector(files, new MacvlanParentInterfaces(files, runner));
@@ -186,12 +195,18 @@ public final class LinuxHost implements HostSystem {
                 ingress.observe(),
                 internalIngress.observe(),
                 Optional.of(macvlan.observe()),
-                Optional.of(glusterTls.observe())));
+                Optional.of(glusterTls.observe()),
+                keepalived.observe()));
   }
 
   /** Returns the nodes in the hosts file. Cheap while the file is unchanged. */
   public Fact<SortedMap<NodeName, IpAddress>> nodes() {
     return toFact(hosts::read);
+  }
+
+  @Override
+  public BlockDevices blocks() {
+    return blocks;
   }
 
   @Override
@@ -215,8 +230,8 @@ public final class LinuxHost implements HostSystem {
   }
 
   @Override
-  public DaemonResult startJob(JobId id, BackgroundJob job) {
-    return apply(() -> jobs.start(id, job));
+  public DaemonResult startJob(JobId id, BackgroundJob job, Optional<RepositoryAccess> repository) {
+    return apply(() -> jobs.start(id, job, repository));
   }
 
   @Override
@@ -290,9 +305,20 @@ public final class LinuxHost implements HostSystem {
     return apply(() -> internalIngress.configure(config));
   }
 
+  @Override
+  public DaemonResult configureVip(Optional<FloatingAddress> config, boolean isNew) {
+    return attempt(() -> keepalived.configure(config, isNew));
+  }
+
+  /** Returns why this node cannot use a new floating address. */
+  public Optional<String> vipProblem(FloatingAddress config) throws IOException {
+    return keepalived.problem(config, true);
+  }
+
   /** Listens on addresses that the node has gained, and returns whether the status changed. */
-  public boolean refreshInternalIngress() {
-    return internalIngress.refresh();
+  public boolean refreshAddresses() {
+    boolean vipChanged = toFact(keepalived::hasChanged).ifKnown().orElse(false);
+    return internalIngress.refresh() || vipChanged;
   }
 
   /**

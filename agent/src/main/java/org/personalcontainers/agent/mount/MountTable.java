@@ -18,7 +18,7 @@ import org.personalcontainers.core.status.MountStatus;
 
 /** The kernel's mount table. Reading it accesses no mount, so a dead mount cannot block it. */
 public final class MountTable {
-  static final String GLUSTER = "fuse.glusterfs";
+  public static final String GLUSTER = "fuse.glusterfs";
 
   private static final Pattern ESCAPED = Pattern.compile("\\\\([0-7]{3})");
 

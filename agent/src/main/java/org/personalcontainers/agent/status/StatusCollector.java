@@ -15,6 +15,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
@@ -50,6 +51,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
   private final FactProbe<SortedMap<VolumeName, BrickRootContent>> bricks;
   private final FactProbe<SortedMap<HostPath, MountStatus>> mounts;
   private final FactProbe<List<JobReport>> jobs;
+  private final FactProbe<BlockStatus> blocks;
 
   public StatusCollector(
       NodeName node,
@@ -68,6 +70,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
     this.volumes = new FactProbe<>("Gluster", TIMEOUT, executor, gluster::volumes);
     this.bricks = new FactProbe<>("the brick disk", TIMEOUT, executor, system::bricks);
     this.mounts = new FactProbe<>("a mount", TIMEOUT, executor, system::mounts);
+    this.blocks = new FactProbe<>("the block volumes", TIMEOUT, executor, system.blocks()::status);
     this.jobs = new FactProbe<>("the jobs", TIMEOUT, executor, () -> Fact.known(system.jobs()));
   }
 
@@ -83,6 +86,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
     Supplier<Fact<SortedMap<VolumeName, BrickRootContent>>> bricksResult = bricks.start();
     Supplier<Fact<SortedMap<HostPath, MountStatus>>> mountsResult = mounts.start();
     Supplier<Fact<List<JobReport>>> jobsResult = jobs.start();
+    Supplier<Fact<BlockStatus>> blocksResult = blocks.start();
     return new NodeStatus(
         node,
         hostResult.get(),
@@ -99,6 +103,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
         jobsResult.get().ifKnown(),
         Optional.of(
             Stream.of(host, membership, cluster, ranges, pool, volumes, bricks, mounts)
-                .anyMatch(FactProbe::hasTimedOut)));
+                .anyMatch(FactProbe::hasTimedOut)),
+        blocksResult.get().ifKnown());
   }
 }

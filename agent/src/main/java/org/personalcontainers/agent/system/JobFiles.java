@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -22,6 +23,8 @@ import org.personalcontainers.core.step.Impact;
  * reboot.
  */
 public final class JobFiles {
+  public static final String SCRATCH = "/var/lib/personal-containers/agent/scratch/";
+  private static final String ACCESS = "+access";
   private static final String INPUTS = "/run/personal-containers/job-inputs/";
   private static final String PROGRESS = "/run/personal-containers/jobs/";
   private static final String RESULTS = "/var/lib/personal-containers/agent/jobs/";
@@ -57,6 +60,30 @@ public final class JobFiles {
     write(INPUTS + id, BackgroundJob.class, job);
   }
 
+  void writeAccess(JobId id, RepositoryAccess access) throws IOException {
+    write(INPUTS + id + ACCESS, RepositoryAccess.class, access);
+  }
+
+  public RepositoryAccess access(JobId id) throws IOException {
+    return read(INPUTS + id + ACCESS, RepositoryAccess.class)
+        .orElseThrow(() -> new IOException("the job has no credentials for the backup repository"));
+  }
+
+  /** Returns a directory on disk that is deleted when the job's unit stops. */
+  public static String scratch(JobId id) {
+    return SCRATCH + id;
+  }
+
+  /** Returns a directory in memory that is deleted when the job's unit stops. */
+  public static String secrets(JobId id) {
+    return INPUTS + id + "+secrets";
+  }
+
+  /** Returns the name of the job's unit, and of a container that is removed when the unit stops. */
+  public static String name(JobId id) {
+    return "personal-containers-job-" + id;
+  }
+
   public BackgroundJob input(JobId id) throws IOException {
     return read(INPUTS + id, BackgroundJob.class)
         .orElseThrow(() -> new NoSuchFileException(INPUTS + id));
@@ -88,6 +115,7 @@ public final class JobFiles {
   /** Records that the job is not running. Without a result, it will be started again. */
   public void markStopped(JobId id) throws IOException {
     files.remove(INPUTS + id);
+    files.remove(INPUTS + id + ACCESS);
     files.remove(PROGRESS + id);
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
@@ -36,7 +37,7 @@ public final class SystemdJobs {
   }
 
   private static String unit(JobId id) {
-    return "personal-containers-job-" + id + ".service";
+    return JobFiles.name(id) + ".service";
   }
 
   /** systemd deletes the file when the unit has stopped. */
@@ -72,15 +73,19 @@ public final class SystemdJobs {
         new JobStatus.Failed("the job ended without a result; see: journalctl -u " + unit(id)));
   }
 
-  public void start(JobId id, BackgroundJob job) throws IOException {
+  public void start(JobId id, BackgroundJob job, Optional<RepositoryAccess> access)
+      throws IOException {
     if (isActive(id) || status(id).isPresent()) {
       return;
     }
     changing.add(id);
     try {
       jobs.writeInput(id, job);
+      if (access.isPresent()) {
+        jobs.writeAccess(id, access.get());
+      }
       jobs.writeProgress(id, 0, 0);
-      systemd.runChecked(TIMEOUT, command(id), "");
+      systemd.runChecked(TIMEOUT, command(id, access.isPresent()), "");
     } catch (IOException e) {
       if (!isActive(id)) {
         jobs.markStopped(id);
@@ -95,27 +100,44 @@ public final class SystemdJobs {
    * At shutdown, the job stops before what it uses, and before its child processes. It therefore
    * counts as interrupted and not as failed.
    */
-  private static List<String> command(JobId id) {
-    return List.of(
-        "systemd-run",
-        "--quiet",
-        "--collect",
-        "--unit=" + unit(id),
-        "--description=Personal Containers job " + id,
-        "--property=After=network-online.target remote-fs.target glusterd.service docker.service",
-        "--property=KillMode=mixed",
-        "--property=TimeoutStopSec=10",
-        "--property=SuccessExitStatus=143",
-        "--setenv=LC_ALL=C.UTF-8",
-        "--nice=5",
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx96m",
-        "-XX:+UseSerialGC",
-        "-XX:-UsePerfData",
-        "-cp",
-        System.getProperty("java.class.path"),
-        MAIN_CLASS,
-        id.toString());
+  private static List<String> command(JobId id, boolean runsRestic) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "systemd-run",
+                "--quiet",
+                "--collect",
+                "--unit=" + unit(id),
+                "--description=Personal Containers job " + id,
+                "--property=After=network-online.target remote-fs.target glusterd.service docker.service",
+                "--property=KillMode=mixed",
+                "--property=TimeoutStopSec=10",
+                "--property=SuccessExitStatus=143",
+                "--setenv=LC_ALL=C.UTF-8",
+                "--nice=5"));
+    if (runsRestic) {
+      command.addAll(
+          List.of(
+              "--property=MemoryMax=50%",
+              "--property=OOMScoreAdjust=500",
+              "--property=ExecStopPost=-docker rm --force --volumes " + JobFiles.name(id),
+              "--property=ExecStopPost=-rm -rf --one-file-system "
+                  + JobFiles.secrets(id)
+                  + " "
+                  + JobFiles.scratch(id)));
+    }
+    command.addAll(
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx96m",
+            "-XX:TieredStopAtLevel=" + (runsRestic ? 1 : 4),
+            "-XX:+UseSerialGC",
+            "-XX:-UsePerfData",
+            "-cp",
+            System.getProperty("java.class.path"),
+            MAIN_CLASS,
+            id.toString()));
+    return command;
   }
 
   public void remove(JobId id) throws IOException {

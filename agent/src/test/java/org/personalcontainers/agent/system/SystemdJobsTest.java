@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.background.BackgroundJobMain;
@@ -45,7 +46,7 @@ class SystemdJobsTest {
   }
 
   private void startUnit() throws IOException {
-    jobs().start(ID, JOB);
+    jobs().start(ID, JOB, Optional.empty());
     Files.createDirectories(unitFile().getParent());
     Files.createFile(unitFile());
   }
@@ -57,7 +58,7 @@ class SystemdJobsTest {
   @Test
   void startsJobOnceAndReportsProgressWithoutCommands() throws IOException {
     startUnit();
-    jobs().start(ID, JOB);
+    jobs().start(ID, JOB, Optional.empty());
     assertEquals(JOB, new JobFiles(root).input(ID));
     new JobFiles(root).writeProgress(ID, 2, 5);
     assertEquals(List.of(new JobStatus.Running(2, 5)), states());
@@ -99,7 +100,7 @@ class SystemdJobsTest {
   @Test
   void jobThatCouldNotStartIsAbsent() throws IOException {
     exitCode = 1;
-    assertThrows(IOException.class, () -> jobs().start(ID, JOB));
+    assertThrows(IOException.class, () -> jobs().start(ID, JOB, Optional.empty()));
     assertEquals(List.of(), states());
   }
 

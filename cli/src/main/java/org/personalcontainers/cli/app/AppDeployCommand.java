@@ -49,6 +49,7 @@ final class AppDeployCommand implements CliCommand {
                 "pcctl app deploy nginx --domain blog.example.org --auth me",
                 "pcctl app deploy nginx --domain blog.example.org --show"));
     return AppOptions.addDeployOptions(spec)
+        .addOption(CliOptions.noBackup())
         .addPositional(CliOptions.positional(0, "1", "IMAGE", "Image to run, such as nginx:1.29"));
   }
 

@@ -41,6 +41,7 @@ final class AppUpdateCommand implements CliCommand {
                 "pcctl app update podinfo --domain new.example.org --domain-rm old.example.org",
                 "pcctl app update podinfo stefanprodan/podinfo:6.9.3 --dry-run"));
     return AppOptions.addUpdateOptions(spec)
+        .addOption(CliOptions.noBackup())
         .addPositional(CliOptions.positional(0, "1", "APP", "App name"))
         .addPositional(
             CliOptions.positional(

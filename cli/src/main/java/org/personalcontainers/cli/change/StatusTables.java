@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.change.ProgressDisplay.Line;
+import org.personalcontainers.cli.output.BackupTables;
 import org.personalcontainers.cli.output.FindingLines;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.StateLabels;
@@ -23,6 +24,7 @@ import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.NodeName;
 
 /** Formats the cluster status as tables and as progress lines. */
 public final class StatusTables {
@@ -36,6 +38,10 @@ public final class StatusTables {
     return List.of(
         summary(status),
         nodesWithUsage(status),
+        status
+            .backups()
+            .map(it -> BackupTables.results(it, false))
+            .orElse(new TextTable(List.of())),
         activeSteps(status),
         operations(status),
         PlanTables.waiting(waitingWithoutFinding(status)),
@@ -138,6 +144,20 @@ public final class StatusTables {
                 .leader()
                 .map(leader -> leader + quorum(status))
                 .orElseGet(() -> noLeader(status))));
+    status
+        .vip()
+        .ifPresent(
+            vip ->
+                rows.add(
+                    List.of(
+                        "Address:",
+                        vip.address()
+                            + " on "
+                            + (vip.holders().isEmpty()
+                                ? "no reachable node"
+                                : vip.holders().stream()
+                                    .map(NodeName::value)
+                                    .collect(Collectors.joining(", "))))));
     status.cached().map(StatusTables::cachedRow).ifPresent(rows::add);
     return new TextTable(rows);
   }

@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.client;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -180,6 +181,23 @@ public final class ApiClient implements AutoCloseable {
       }
     } catch (IOException e) {
       throw CliException.unreachable("the connection to the manager failed: " + e.getMessage());
+    }
+  }
+
+  /** Copies a file of any size. Throws if the response breaks off. */
+  public void download(ApiCall<?, byte[]> call, OutputStream out) {
+    try (StreamedResponse response =
+        transport.stream(
+            call.endpoint().method(),
+            RequestTarget.of(call).toString(),
+            call.encodeBody(),
+            TIMEOUT)) {
+      if (response.status() != 200) {
+        throw toException(response.readAll(MAX_ERROR_BYTES, STREAM_TIMEOUT));
+      }
+      response.body().transferTo(out);
+    } catch (IOException e) {
+      throw CliException.failed("the download is incomplete: " + e.getMessage());
     }
   }
 

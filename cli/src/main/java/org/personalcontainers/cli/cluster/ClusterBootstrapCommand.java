@@ -31,6 +31,8 @@ import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
+import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -321,6 +323,16 @@ final class ClusterBootstrapCommand implements CliCommand {
     Request confirmed = new Request(Optional.of(preview.yaml()), JoinKeyOptions.parseIfSet(args));
     Result result =
         trace.record("create cluster", () -> bootstrapWithRetry(manager, confirmed, args, console));
+    if (OutputFormat.of(args) == OutputFormat.TABLE
+        && ClusterYaml.parse("cluster.yml", preview.yaml())
+            instanceof ClusterSpecResult.Valid(var spec, _)
+        && spec.nodes().size() > 1
+        && spec.ingress().vip().isEmpty()) {
+      console
+          .out()
+          .println(
+              "For one LAN address that survives a failed node, run next: pcctl cluster vip ADDRESS");
+    }
     return watchResult(() -> result, manager, trace, args, console);
   }
 

@@ -1,6 +1,8 @@
 package org.personalcontainers.cli.cluster;
 
 import java.util.List;
+import org.personalcontainers.cli.backup.ClusterRestoreCommand;
+import org.personalcontainers.cli.backup.ClusterResumeCommand;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.Subcommand;
@@ -31,6 +33,7 @@ public final class ClusterCommands implements CommandGroup {
             "apply",
             "Apply a cluster.yml and wait for the cluster to converge",
             new ClusterApplyCommand()),
+        new Subcommand<>("vip", "Set or remove the floating address", new ClusterVipCommand()),
         new Subcommand<>(
             "approvals", "List steps that need approval", new ClusterApprovalsCommand()),
         new Subcommand<>(
@@ -54,6 +57,14 @@ public final class ClusterCommands implements CommandGroup {
         new Subcommand<>(
             "recover",
             "Recover from lost managers, lost Raft logs or an old disk image",
-            new ClusterRecoverCommand()));
+            new ClusterRecoverCommand()),
+        new Subcommand<>(
+            "restore",
+            "Restore the backups of a lost cluster into this new one",
+            new ClusterRestoreCommand()),
+        new Subcommand<>(
+            "resume",
+            "Let a restored cluster take the place of its original",
+            new ClusterResumeCommand()));
   }
 }

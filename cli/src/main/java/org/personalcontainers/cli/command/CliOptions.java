@@ -1,5 +1,7 @@
 package org.personalcontainers.cli.command;
 
+import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
@@ -9,6 +11,8 @@ public final class CliOptions {
   public static final String YES = "--yes";
   public static final String DRY_RUN = "--dry-run";
   public static final String NO_WAIT = "--no-wait";
+
+  public static final String NO_BACKUP = "--no-backup";
 
   private CliOptions() {}
 
@@ -47,6 +51,23 @@ public final class CliOptions {
 
   public static OptionSpec dryRun() {
     return flag("Show what would change without changing anything", DRY_RUN);
+  }
+
+  public static OptionSpec noBackup() {
+    return flag("Do not back up the current data first", NO_BACKUP);
+  }
+
+  /** Returns a value from the command line. Its type's error becomes that of the command. */
+  public static <T> T parse(String text, Function<String, T> type) {
+    try {
+      return type.apply(text);
+    } catch (IllegalArgumentException invalid) {
+      throw CliException.invalidInput(String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  public static Optional<String> find(ParseResult args, String option) {
+    return Optional.ofNullable(args.matchedOptionValue(option, null));
   }
 
   public static OptionSpec noWait() {

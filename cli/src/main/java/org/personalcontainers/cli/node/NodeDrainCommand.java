@@ -16,6 +16,7 @@ final class NodeDrainCommand implements CliCommand {
     return SpecChangeFlow.helpPage(
             "pcctl node drain NODE [OPTIONS]",
             List.of(
+                "Moves the floating address, then services by rolling updates, and last the block volumes.",
                 "Fails if no other node can run tasks. To reverse it, use pcctl node activate.",
                 "Services that can only run on this node are stopped; they are listed before you"
                     + " confirm.",

@@ -10,6 +10,7 @@ import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeSafety;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -45,6 +46,12 @@ final class NodeSafeCommand implements ApiGetCommand<NodeSafety> {
             .toList();
     return List.of(
         list(verdict, response.reasons()),
+        response.movingVolumes().isEmpty()
+            ? new TextTable(List.of())
+            : list(
+                "These volumes move to another node, and their services restart there. To move them cleanly, first run: pcctl node drain "
+                    + response.node(),
+                response.movingVolumes().stream().map(BlockVolumeName::value).toList()),
         pinned.isEmpty()
             ? new TextTable(List.of())
             : list(

@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.operation;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,11 +14,13 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
@@ -41,6 +44,36 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
   /** Like {@link #watch}, for an operation that the user has already confirmed as a whole. */
   public ExitCode watchConfirmed(OperationId id) {
     return report(follow(id, approval -> approval.operation().equals(Optional.of(id))));
+  }
+
+  /** Follows operations that run in turn, and returns the first exit code that is not 0. */
+  public ExitCode watchAll(List<OperationList.Item> operations, boolean confirmed) {
+    List<OperationList.Item> results = new ArrayList<>();
+    for (OperationList.Item each : operations) {
+      boolean waits = !CliOptions.isSet(args, CliOptions.NO_WAIT);
+      OperationList.Item last =
+          waits
+              ? follow(
+                  each.id(),
+                  approval -> confirmed && approval.operation().equals(Optional.of(each.id())))
+              : each;
+      results.add(last);
+      if (OutputFormat.of(args) == OutputFormat.TABLE) {
+        OperationText.print(
+            last,
+            waits ? OperationText.result(last) : OperationText.name(last) + " has started.",
+            args,
+            console);
+      }
+    }
+    new ResponseOutput<>(JsonCodec.of(OperationList.class), new OperationList(results), List.of())
+        .print(console.out(), OutputFormat.of(args));
+    return results.stream()
+        .filter(_ -> !CliOptions.isSet(args, CliOptions.NO_WAIT))
+        .map(OperationWatcher::exitCode)
+        .filter(code -> code != ExitCode.SUCCESS)
+        .findFirst()
+        .orElse(ExitCode.SUCCESS);
   }
 
   private ExitCode report(OperationList.Item last) {

@@ -15,7 +15,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.core.spec.yaml.IngressEmailEditor;
+import org.personalcontainers.core.spec.yaml.IngressEditor;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -80,7 +80,7 @@ record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
 
   private static String withEmail(EmailAddress email, String yaml) {
     String entry = "email: " + YamlScalars.format(email.value());
-    return IngressEmailEditor.withEmail(email, yaml)
+    return IngressEditor.withEmail(email, yaml)
         .orElseThrow(
             () ->
                 CliException.failed(

@@ -12,6 +12,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiCall;
@@ -21,6 +22,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.cert.StackUrls;
@@ -30,6 +32,7 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
 import picocli.CommandLine.ParseResult;
@@ -52,7 +55,11 @@ public record StackChangeFlow(
     return execute(request, Optional.empty());
   }
 
-  private ExitCode execute(ApiCall<?, DeployStackResult> request, Optional<ComposeInput> compose) {
+  private ExitCode execute(ApiCall<?, DeployStackResult> call, Optional<ComposeInput> compose) {
+    ApiCall<?, DeployStackResult> request =
+        CliOptions.isSet(args, CliOptions.NO_BACKUP)
+            ? call.with(ApiParameters.NO_BACKUP, true)
+            : call;
     DeployStackResult preview = client.send(request.dryRun());
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     printNotices(preview);
@@ -127,7 +134,27 @@ public record StackChangeFlow(
       change.passwords().ifPresent(this::printPasswords);
     }
     if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
+      change
+          .backup()
+          .ifPresent(
+              id ->
+                  console.hint(
+                      "The stack is updated after its backup, which is operation " + id + "."));
       return ExitCode.SUCCESS;
+    }
+    if (change.backup().isPresent()) {
+      OperationList.Item backup =
+          new OperationWatcher(client, args, console).follow(change.backup().get());
+      if (backup.state() != Operation.State.SUCCEEDED) {
+        throw CliException.failed(
+            "the backup before the update has failed: " + backup.message().orElse(backup.phase()));
+      }
+      console.hint(
+          "Saved the data first: "
+              + backup.message().orElse("")
+              + ". To return to it, run: pcctl stack rollback "
+              + name
+              + " --with-data");
     }
     return watch(change);
   }

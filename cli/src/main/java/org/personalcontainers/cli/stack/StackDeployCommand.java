@@ -40,6 +40,7 @@ final class StackDeployCommand implements CliCommand {
     return VariableOptions.addTo(spec)
         .addOption(
             CliOptions.value("NAME", "Stack name (default: the file or directory name)", NAME))
+        .addOption(CliOptions.noBackup())
         .addPositional(
             CliOptions.positional(
                 0,

@@ -3,8 +3,10 @@ package org.personalcontainers.cli.stack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.MountStorage;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 
@@ -24,7 +26,24 @@ final class StackPlanText {
       }
     }
     tables.add(StackTables.mounts(plan));
+    tables.add(storage(plan));
     return tables;
+  }
+
+  private static TextTable storage(DeployStackResult plan) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("SERVICE", "PATH", "STORAGE", "SOURCE", "SURVIVES NODE LOSS"));
+    for (MountStorage mount : plan.storage()) {
+      rows.add(
+          List.of(
+              mount.service().value(),
+              printable(mount.target()),
+              StateLabels.ofConstant(mount.kind().name())
+                  + mount.node().map(node -> " on " + node).orElse(""),
+              mount.source().isEmpty() ? "-" : printable(mount.source()),
+              mount.survivesNodeLoss().map(survives -> survives ? "Yes" : "No").orElse("-")));
+    }
+    return new TextTable(rows.size() == 1 ? List.of() : rows);
   }
 
   private static String line(ServiceFieldChange change) {

@@ -4,6 +4,7 @@ import java.util.List;
 import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.ApiEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +20,7 @@ final class StackUpdateCommand implements CliCommand {
                 "Deploys the newest image that each service's update policy accepts, by default"
                     + " the newest digest of its tag."),
             StackKind.STACK.examples("update", "", "--dry-run"))
+        .addOption(CliOptions.noBackup())
         .addPositional(StackKind.STACK.argument());
   }
 

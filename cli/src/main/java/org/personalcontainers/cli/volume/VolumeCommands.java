@@ -2,7 +2,7 @@ package org.personalcontainers.cli.volume;
 
 import java.util.List;
 import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.core.spec.VolumeName;
@@ -25,17 +25,13 @@ public final class VolumeCommands implements CommandGroup {
         new Subcommand<>(
             "replicate", "Turn a local volume into a replicated one", new VolumeReplicateCommand()),
         new Subcommand<>(
-            "rm",
-            "Permanently delete a volume that was removed from cluster.yml",
-            new VolumeRemoveCommand()));
+            "move", "Move a volume to another node or kind of storage", new VolumeMoveCommand()),
+        new Subcommand<>(
+            "rm", "Permanently delete a volume that is no longer used", new VolumeRemoveCommand()));
   }
 
   static VolumeName volumeName(ParseResult args) {
-    try {
-      return new VolumeName(args.matchedPositionalValue(0, ""));
-    } catch (IllegalArgumentException invalid) {
-      throw CliException.invalidInput(String.valueOf(invalid.getMessage()));
-    }
+    return CliOptions.parse(args.matchedPositionalValue(0, ""), VolumeName::new);
   }
 
   static String files(int count) {

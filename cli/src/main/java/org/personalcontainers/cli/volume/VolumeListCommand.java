@@ -13,6 +13,7 @@ import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.spec.NodeName;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -24,7 +25,8 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
         "pcctl volume ls [--output FORMAT]",
         List.of(
             "Lists the volumes from cluster.yml, which every node mounts, and then the named",
-            "Docker volumes. A named volume exists on one node, and its service runs only there.",
+            "volumes. A block volume is replicated and moves to another node with its services.",
+            "A local volume exists on one node, and its services run only there.",
             "For the details of a finding, run: pcctl cluster status"),
         List.of("pcctl volume ls", "pcctl volume ls --output json"));
   }
@@ -62,16 +64,23 @@ final class VolumeListCommand implements ApiGetCommand<VolumeList> {
         : List.of(new TextTable(rows), namedTable(response.named()));
   }
 
-  private static TextTable namedTable(List<VolumeList.NamedVolume> volumes) {
+  static TextTable namedTable(List<VolumeList.NamedVolume> volumes) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NAMED VOLUME", "NODE", "STACK", "SIZE", "STATUS"));
+    rows.add(List.of("NAMED VOLUME", "KIND", "NODE", "STACK", "SIZE", "USED", "COPIES", "STATUS"));
     for (VolumeList.NamedVolume volume : volumes) {
       rows.add(
           List.of(
               volume.name(),
-              volume.node().value(),
+              volume.kind().keyword(),
+              volume.node().map(NodeName::value).orElse("-"),
               volume.stack().orElse("-"),
-              volume.sizeBytes().map(ByteSizes::format).orElse("-"),
+              volume.sizeBytes().map(ByteSizes::format).orElse("-")
+                  + volume
+                      .limitBytes()
+                      .map(limit -> " (max " + ByteSizes.format(limit) + ")")
+                      .orElse(""),
+              volume.usedPercent().map(used -> used + "%").orElse("-"),
+              volume.onlineCopies() + "/" + volume.copies(),
               StateLabels.ofConstant(volume.state().name())));
     }
     return new TextTable(rows);

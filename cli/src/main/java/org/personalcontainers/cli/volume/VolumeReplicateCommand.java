@@ -24,6 +24,8 @@ import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.ReplicationPlan;
+import org.personalcontainers.core.api.VolumeMove;
+import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -115,7 +117,30 @@ final class VolumeReplicateCommand implements CliCommand {
             .print(console.out(), format);
         return ExitCode.SUCCESS;
       }
-      return new OperationWatcher(client, args, console).watch(started.operation().orElseThrow());
+      ExitCode code =
+          new OperationWatcher(client, args, console).watch(started.operation().orElseThrow());
+      if (code == ExitCode.SUCCESS) {
+        started.localVolumes().forEach(name -> offerMove(client, name, args, console));
+      }
+      return code;
+    }
+  }
+
+  /** A move stops its stack, so the confirmation of the replication does not cover it. */
+  private static void offerMove(
+      ApiClient client, String name, ParseResult args, CliConsole console) {
+    console.warn(
+        "volume %s is still on one node only; to replicate it too, run: %s"
+            .formatted(name, client.withContext("pcctl volume move " + name + " --to block")));
+    if (console.isTerminal()
+        && !CliOptions.isSet(args, CliOptions.YES)
+        && OutputFormat.of(args) == OutputFormat.TABLE) {
+      try {
+        var request = new VolumeMove.Request(Optional.of(StorageKind.BLOCK), Optional.empty());
+        VolumeMoveCommand.move(client, name, request, args, console);
+      } catch (CliException refused) {
+        console.warn(String.valueOf(refused.getMessage()));
+      }
     }
   }
 
@@ -166,6 +191,9 @@ final class VolumeReplicateCommand implements CliCommand {
                 Collectors.joining(
                     ", ", "  Copy the files to ", ", and compare their checksums.")));
     lines.add("  Allow the services that are pinned to these files to run on any node.");
+    if (!plan.localVolumes().isEmpty()) {
+      lines.add("  Offer to make these block volumes: " + String.join(", ", plan.localVolumes()));
+    }
     plan.directories().stream()
         .filter(
             directory -> !directory.node().equals(source) && directory.contents().mayHaveFiles())

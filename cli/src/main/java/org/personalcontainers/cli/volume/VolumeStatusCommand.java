@@ -43,9 +43,13 @@ final class VolumeStatusCommand implements ApiGetCommand<VolumeStatusList> {
 
   @Override
   public ApiCall<NoBody, VolumeStatusList> request(ParseResult args) {
+    ApiCall<NoBody, VolumeStatusList> call =
+        ApiEndpoints.GET_VOLUME_STATUS.with(
+            ApiParameters.NAMED_VOLUMES,
+            args.hasMatchedPositional(0) || !CliOptions.isSet(args, WATCH));
     return args.hasMatchedPositional(0)
-        ? ApiEndpoints.GET_VOLUME_STATUS.with(ApiParameters.VOLUME, VolumeCommands.volumeName(args))
-        : ApiEndpoints.GET_VOLUME_STATUS.call();
+        ? call.with(ApiParameters.VOLUME, VolumeCommands.volumeName(args))
+        : call;
   }
 
   @Override

@@ -25,6 +25,9 @@ final class VolumeStatusTables {
       tables.add(components(item));
       tables.add(FindingLines.table(HealthReport.of(status.time(), item.findings())));
     }
+    if (!status.named().isEmpty()) {
+      tables.add(VolumeListCommand.namedTable(status.named()));
+    }
     return tables;
   }
 

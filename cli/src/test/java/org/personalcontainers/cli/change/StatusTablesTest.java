@@ -67,6 +67,8 @@ final class StatusTablesTest {
         List.of(),
         List.of(),
         waiting,
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -51,7 +51,9 @@ public record ApiEndpoint<Q, R>(
     /** JSON from an agent that can exceed the usual limit of 1 MiB. */
     LARGE_JSON,
     /** Server-sent events. The data of each is JSON. */
-    EVENT_STREAM
+    EVENT_STREAM,
+    /** The content of a file. */
+    BYTES
   }
 
   /** Starts a declaration, which {@link Builder#returns} completes. */
@@ -125,6 +127,11 @@ public record ApiEndpoint<Q, R>(
     /** Declares a stream of server-sent events. A stream cannot be forwarded. */
     public <R> ApiEndpoint<Q, R> streams(Class<R> itemType) {
       return routing(Routing.LOCAL).build(itemType, Content.EVENT_STREAM);
+    }
+
+    /** Declares a download. It cannot be forwarded. */
+    public ApiEndpoint<Q, byte[]> downloads() {
+      return routing(Routing.LOCAL).build(byte[].class, Content.BYTES);
     }
 
     private <R> ApiEndpoint<Q, R> build(Class<R> type, Content content) {

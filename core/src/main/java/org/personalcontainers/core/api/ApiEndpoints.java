@@ -162,6 +162,123 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .parameters(ApiParameters.VOLUME, DRY_RUN)
           .returns(VolumeDeletion.class);
+  public static final ApiEndpoint<VolumeMove.Request, VolumeMove> MOVE_NAMED_VOLUME =
+      declare(
+              "POST",
+              "/v1/named-volumes/move",
+              "Start an operation that moves a volume to another node or kind of storage; the source is kept")
+          .role(ADMIN)
+          .parameters(ApiParameters.VOLUME_OR_PATH, DRY_RUN)
+          .body(VolumeMove.Request.class)
+          .returns(VolumeMove.class);
+  public static final ApiEndpoint<NoBody, OperationList.Item> DELETE_NAMED_VOLUME =
+      declare(
+              "DELETE",
+              "/v1/named-volumes",
+              "Start an operation that deletes a volume's unused copies after an approval; 409 if stacks use all of them")
+          .role(ADMIN)
+          .parameters(ApiParameters.VOLUME_OR_PATH, DRY_RUN)
+          .returns(OperationList.Item.class);
+  public static final ApiEndpoint<NoBody, OperationList.Item> DELETE_STACK_VOLUMES =
+      declare(
+              "DELETE",
+              "/v1/stacks/{stack}/volumes",
+              "Start an operation that deletes the named volumes of a removed stack after an approval; a dry run also works before the removal")
+          .role(ADMIN)
+          .parameters(STACK, DRY_RUN)
+          .returns(OperationList.Item.class);
+  public static final ApiEndpoint<NoBody, BackupStatus> GET_BACKUP_STATUS =
+      declare("GET", "/v1/backup-status", "Get the last backup and restore test of each stack")
+          .role(VIEWER)
+          .routing(Routing.LEADER_IF_CONNECTED)
+          .parameters(ApiParameters.COVERAGE)
+          .returns(BackupStatus.class);
+  public static final ApiEndpoint<BackupMessages.Setup, BackupMessages.Credentials> SET_UP_BACKUPS =
+      declare(
+              "PUT",
+              "/v1/backup-repository",
+              "Create or open a restic repository, and add a schedule to cluster.yml")
+          .role(ADMIN)
+          .idempotent()
+          .parameters(DRY_RUN)
+          .body(BackupMessages.Setup.class)
+          .returns(BackupMessages.Credentials.class);
+  public static final ApiEndpoint<NoBody, BackupMessages.Credentials> READ_BACKUP_CREDENTIALS =
+      declare(
+              "POST",
+              "/v1/backup-repository/credentials",
+              "Read the password and the credentials of the repository; records an event")
+          .role(ADMIN)
+          .idempotent()
+          .returns(BackupMessages.Credentials.class);
+  public static final ApiEndpoint<NoBody, BackupList> LIST_BACKUPS =
+      declare("GET", "/v1/backups", "List the complete backups in the repository")
+          .role(ADMIN)
+          .routing(Routing.LOCAL)
+          .parameters(ApiParameters.ALL_CLUSTERS)
+          .returns(BackupList.class);
+  public static final ApiEndpoint<BackupMessages.Selection, OperationList> START_BACKUPS =
+      declare(
+              "POST",
+              "/v1/backups",
+              "Start one backup operation for each stack, unless one is waiting already")
+          .role(ADMIN)
+          .idempotent()
+          .parameters(DRY_RUN)
+          .body(BackupMessages.Selection.class)
+          .returns(OperationList.class);
+  public static final ApiEndpoint<BackupMessages.Selection, OperationList> START_RESTORE_TESTS =
+      declare(
+              "POST",
+              "/v1/restore-tests",
+              "Start operations that restore the last backups into scratch space")
+          .role(ADMIN)
+          .idempotent()
+          .parameters(DRY_RUN)
+          .body(BackupMessages.Selection.class)
+          .returns(OperationList.class);
+  public static final ApiEndpoint<NoBody, BackupFiles> LIST_BACKUP_FILES =
+      declare("GET", "/v1/backups/{backup}/files", "List a directory in a backup")
+          .role(ADMIN)
+          .routing(Routing.LOCAL)
+          .parameters(ApiParameters.BACKUP, ApiParameters.BACKUP_PATH)
+          .returns(BackupFiles.class);
+  public static final ApiEndpoint<NoBody, byte[]> DOWNLOAD_BACKUP_FILE =
+      declare(
+              "GET",
+              "/v1/backups/{backup}/content",
+              "Download a file or a dump from a backup; records an event")
+          .role(ADMIN)
+          .parameters(ApiParameters.BACKUP, ApiParameters.BACKUP_PATH)
+          .downloads();
+  public static final ApiEndpoint<BackupMessages.Restore, BackupMessages.Started> RESTORE_BACKUP =
+      declare(
+              "POST",
+              "/v1/backups/{backup}/restore",
+              "Start an operation that restores a stack or a file; replacing data needs an approval")
+          .role(ADMIN)
+          .parameters(ApiParameters.BACKUP, ApiParameters.NO_BACKUP, DRY_RUN)
+          .body(BackupMessages.Restore.class)
+          .returns(BackupMessages.Started.class);
+  public static final ApiEndpoint<BackupMessages.RestoreCluster, BackupMessages.Started>
+      RESTORE_CLUSTER =
+          declare(
+                  "POST",
+                  "/v1/cluster/restore",
+                  "Restore the configuration, and start operations that restore all stacks; 409 unless the cluster is new")
+              .role(ADMIN)
+              .idempotent()
+              .parameters(DRY_RUN)
+              .body(BackupMessages.RestoreCluster.class)
+              .returns(BackupMessages.Started.class);
+  public static final ApiEndpoint<NoBody, NoBody> RESUME_CLUSTER =
+      declare(
+              "POST",
+              "/v1/cluster/resume",
+              "Let a restored cluster make backups and take the place of its original")
+          .role(ADMIN)
+          .idempotent()
+          .returns(NoBody.class);
   public static final ApiEndpoint<NoBody, NodeSafety> CHECK_NODE_SAFETY =
       declare("GET", "/v1/nodes/{node}/safety", "Check whether a node can be powered off now")
           .role(VIEWER)
@@ -216,7 +333,7 @@ public final class ApiEndpoints {
               "/v1/volume-status",
               "Get the health, capacity and heal progress of one volume or of all")
           .role(VIEWER)
-          .parameters(ApiParameters.VOLUME)
+          .parameters(ApiParameters.VOLUME, ApiParameters.NAMED_VOLUMES)
           .returns(VolumeStatusList.class);
   public static final ApiEndpoint<NoBody, OperationList.Item> HEAL_VOLUME =
       declare(
@@ -307,6 +424,12 @@ public final class ApiEndpoints {
               "Get cluster.yml as it was written, including comments and stack settings")
           .role(ADMIN)
           .returns(SpecRevision.class);
+  public static final ApiEndpoint<SetVipRequest, ApplySpecResult> SET_VIP =
+      declare("PUT", "/v1/spec/vip", "Set or remove the floating address in cluster.yml")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .body(SetVipRequest.class)
+          .returns(ApplySpecResult.class);
   public static final ApiEndpoint<SpecRevision, ApplySpecResult> APPLY_SPEC =
       declare(
               "PUT",
@@ -531,7 +654,7 @@ public final class ApiEndpoints {
   public static final ApiEndpoint<DeployStackRequest, DeployStackResult> DEPLOY_STACK =
       declare("POST", "/v1/stacks/{stack}", "Deploy a stack")
           .role(DEPLOYER)
-          .parameters(STACK, DRY_RUN)
+          .parameters(STACK, ApiParameters.NO_BACKUP, DRY_RUN)
           .body(DeployStackRequest.class)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<DeployComposeRequest, DeployStackResult> DEPLOY_COMPOSE =
@@ -540,13 +663,13 @@ public final class ApiEndpoints {
               "/v1/stacks/{stack}/compose",
               "Create a stack from compose text, or change its text and keep its values and files; 409 unless baseRevision is the stack's revision")
           .role(DEPLOYER)
-          .parameters(STACK, DRY_RUN)
+          .parameters(STACK, ApiParameters.NO_BACKUP, DRY_RUN)
           .body(DeployComposeRequest.class)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<AppChange, DeployStackResult> CREATE_APP =
       declare("POST", "/v1/apps/{stack}", "Deploy an image as a new app; 409 if the stack exists")
           .role(DEPLOYER)
-          .parameters(STACK, DRY_RUN)
+          .parameters(STACK, ApiParameters.NO_BACKUP, DRY_RUN)
           .body(AppChange.class)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<AppChange, DeployStackResult> DEPLOY_APP =
@@ -555,7 +678,7 @@ public final class ApiEndpoints {
               "/v1/apps/{stack}",
               "Create or replace an app; omitted settings are reset, but an omission never makes the app public or removes its logins")
           .role(DEPLOYER)
-          .parameters(STACK, ApiParameters.OVERWRITE, DRY_RUN)
+          .parameters(STACK, ApiParameters.OVERWRITE, ApiParameters.NO_BACKUP, DRY_RUN)
           .body(AppChange.class)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<AppChange, DeployStackResult> UPDATE_APP =
@@ -564,7 +687,7 @@ public final class ApiEndpoints {
               "/v1/apps/{stack}/update",
               "Change the named settings of an app, and keep the others")
           .role(DEPLOYER)
-          .parameters(STACK, DRY_RUN)
+          .parameters(STACK, ApiParameters.NO_BACKUP, DRY_RUN)
           .body(AppChange.class)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<NoBody, Catalogue> LIST_CATALOGUE =
@@ -589,7 +712,7 @@ public final class ApiEndpoints {
   public static final ApiEndpoint<NoBody, DeployStackResult> ROLLBACK_STACK =
       declare("POST", "/v1/stacks/{stack}/rollback", "Redeploy the previous revision of a stack")
           .role(DEPLOYER)
-          .parameters(STACK, STACK_REVISION, DRY_RUN)
+          .parameters(STACK, STACK_REVISION, ApiParameters.NO_BACKUP, DRY_RUN)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<ScaleStackRequest, DeployStackResult> SCALE_STACK =
       declare("POST", "/v1/stacks/{stack}/scale", "Set the number of replicas of services")
@@ -622,7 +745,7 @@ public final class ApiEndpoints {
               "Deploy the newest image that each service's update policy accepts, by default the"
                   + " newest digest of its tag; 409 if that image was rolled back")
           .role(DEPLOYER)
-          .parameters(STACK, DRY_RUN)
+          .parameters(STACK, ApiParameters.NO_BACKUP, DRY_RUN)
           .returns(DeployStackResult.class);
   public static final ApiEndpoint<NoBody, DeployStackResult> STOP_STACK =
       declare("POST", "/v1/stacks/{stack}/stop", "Stop a stack and keep its revisions and volumes")

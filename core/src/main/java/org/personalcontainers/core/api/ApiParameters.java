@@ -6,6 +6,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
@@ -20,6 +21,11 @@ public final class ApiParameters {
   public static final ApiParameter<VolumeName> VOLUME =
       new ApiParameter<>(
           "volume", VolumeName.class, "Volume name", "to list volumes, run: pcctl volume ls");
+  public static final ApiParameter<String> VOLUME_OR_PATH =
+      new ApiParameter<>(
+          "name",
+          String.class,
+          "Name of a named volume, or path of a directory on the shared volume; required");
   public static final ApiParameter<NodeName> SUCCESSOR =
       new ApiParameter<>(
           "successor",
@@ -156,6 +162,20 @@ public final class ApiParameters {
           "failed", Boolean.class, "Return the logs of the last failed container of each service");
   public static final ApiParameter<String> LOG_AFTER =
       new ApiParameter<>("after", String.class, "Continue from the `next` of an earlier response");
+
+  public static final ApiParameter<BackupId> BACKUP =
+      new ApiParameter<>(
+          "backup", BackupId.class, "Backup ID", "to list backups, run: pcctl backup history");
+  public static final ApiParameter<String> BACKUP_PATH =
+      new ApiParameter<>(
+          "path", String.class, "The `path` of an entry; omit it to list the mounts and dumps");
+  public static final ApiParameter<Boolean> ALL_CLUSTERS =
+      new ApiParameter<>("all", Boolean.class, "Also list the backups of other clusters");
+  public static final ApiParameter<Boolean> COVERAGE =
+      new ApiParameter<>(
+          "coverage", Boolean.class, "Also list the data that is and is not backed up");
+  public static final ApiParameter<Boolean> NO_BACKUP =
+      new ApiParameter<>("no_backup", Boolean.class, "Do not back up the stack's data first");
 
   private ApiParameters() {}
 }

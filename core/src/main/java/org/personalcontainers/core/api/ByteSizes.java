@@ -10,6 +10,10 @@ public final class ByteSizes {
   private ByteSizes() {}
 
   public static String format(long bytes) {
+    // A small file must not look empty.
+    if (bytes > 0 && bytes < MIB / 20) {
+      return Math.ceilDiv(bytes, 1024) + " KiB";
+    }
     return bytes < GIB
         ? String.format(Locale.ROOT, "%.1f MiB", bytes / MIB)
         : String.format(Locale.ROOT, "%.2f GiB", bytes / GIB);

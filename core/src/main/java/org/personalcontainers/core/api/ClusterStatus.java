@@ -23,6 +23,8 @@ import org.personalcontainers.core.status.SwarmRole;
  * @param usage the recent resource usage of the reachable nodes; it does not affect the hash
  * @param next the steps that can run now
  * @param operations the running operations; absent if there are none
+ * @param backups the last results; absent if backups are not set up, and while the status is
+ *     watched
  */
 public record ClusterStatus(
     String hash,
@@ -37,7 +39,9 @@ public record ClusterStatus(
     List<ClusterUsage.Node> usage,
     List<PlanResponse.Step> next,
     List<PlanResponse.Wait> waiting,
-    Optional<List<OperationList.Item>> operations) {
+    Optional<List<OperationList.Item>> operations,
+    Optional<BackupStatus> backups,
+    Optional<Vip> vip) {
   public ClusterStatus {
     managers = List.copyOf(managers);
     nodes = List.copyOf(nodes);
@@ -52,6 +56,11 @@ public record ClusterStatus(
   }
 
   public ClusterStatus withHealth(HealthReport report, List<ClusterUsage.Node> newUsage) {
+    return withDetails(report, newUsage, backups);
+  }
+
+  public ClusterStatus withDetails(
+      HealthReport report, List<ClusterUsage.Node> newUsage, Optional<BackupStatus> newBackups) {
     return new ClusterStatus(
         hash,
         cluster,
@@ -65,7 +74,9 @@ public record ClusterStatus(
         newUsage,
         next,
         waiting,
-        operations);
+        operations,
+        newBackups,
+        vip);
   }
 
   /** The progress of reconciliation. */
@@ -81,6 +92,9 @@ public record ClusterStatus(
     /** All remaining differences need manual action. */
     MANUAL_ACTION_REQUIRED
   }
+
+  /** The floating address, and the reachable nodes that have it: normally one. */
+  public record Vip(IpAddress address, List<NodeName> holders) {}
 
   /** A Raft member. */
   public record Manager(NodeName node, ManagerState state) {}

@@ -7,6 +7,7 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 
@@ -18,8 +19,10 @@ import org.personalcontainers.core.spec.StackName;
  * @param notices warnings about settings in the file that are ignored
  * @param diff a line diff against the previously deployed file, if any
  * @param mounts what replaces the bind mounts of local paths; set only by a dry run
+ * @param storage where the data of each mount lives; set only when a compose file is deployed
  * @param passwords the passwords that this deployment generated; never set by a dry run
  * @param resetsApp true if omitted settings of an app are reset; clients ask for confirmation
+ * @param backup the operation that backs up the stack, and then makes this deployment
  */
 public record DeployStackResult(
     StackName stack,
@@ -29,10 +32,13 @@ public record DeployStackResult(
     List<String> notices,
     String diff,
     List<BindMapping> mounts,
+    List<MountStorage> storage,
     Optional<SortedMap<VariableName, String>> passwords,
-    Optional<Boolean> resetsApp) {
+    Optional<Boolean> resetsApp,
+    Optional<OperationId> backup) {
   public DeployStackResult {
     mounts = List.copyOf(mounts);
+    storage = List.copyOf(storage);
     passwords = passwords.map(SortedCopies::copy).filter(all -> !all.isEmpty());
     services = List.copyOf(services);
     notices = List.copyOf(notices);
@@ -53,18 +59,46 @@ public record DeployStackResult(
         notices,
         diff,
         List.of(),
+        List.of(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
 
   public DeployStackResult withMounts(List<BindMapping> newMounts) {
     return new DeployStackResult(
-        stack, outcome, content, services, notices, diff, newMounts, passwords, resetsApp);
+        stack, outcome, content, services, notices, diff, newMounts, storage, passwords, resetsApp,
+        backup);
+  }
+
+  public DeployStackResult withStorage(List<MountStorage> newStorage) {
+    return new DeployStackResult(
+        stack,
+        outcome,
+        content,
+        services,
+        notices,
+        diff,
+        mounts,
+        newStorage,
+        passwords,
+        resetsApp,
+        backup);
   }
 
   public DeployStackResult withNotices(List<String> newNotices) {
     return new DeployStackResult(
-        stack, outcome, content, services, newNotices, diff, mounts, passwords, resetsApp);
+        stack,
+        outcome,
+        content,
+        services,
+        newNotices,
+        diff,
+        mounts,
+        storage,
+        passwords,
+        resetsApp,
+        backup);
   }
 
   public DeployStackResult withPasswords(SortedMap<VariableName, String> generated) {
@@ -76,13 +110,31 @@ public record DeployStackResult(
         notices,
         diff,
         mounts,
+        storage,
         Optional.of(generated),
-        resetsApp);
+        resetsApp,
+        backup);
+  }
+
+  public DeployStackResult withBackup(Optional<OperationId> operation) {
+    return new DeployStackResult(
+        stack, outcome, content, services, notices, diff, mounts, storage, passwords, resetsApp,
+        operation);
   }
 
   public DeployStackResult withAppReset() {
     return new DeployStackResult(
-        stack, outcome, content, services, notices, diff, mounts, passwords, Optional.of(true));
+        stack,
+        outcome,
+        content,
+        services,
+        notices,
+        diff,
+        mounts,
+        storage,
+        passwords,
+        Optional.of(true),
+        backup);
   }
 
   /** For a change without a compose file. */

@@ -39,6 +39,12 @@ public enum EventType {
   NODE_REMOVED(INFO),
   /** A node's disk was restored from an old image. */
   DISK_ROLLBACK(WARNING),
+  /** A lost node was cut off from the bricks, so that its block volumes can move. */
+  NODE_FENCED(WARNING),
+  NODE_READMITTED(INFO),
+  VOLUME_MOVED(INFO),
+  /** A block volume was mounted again on the same node. */
+  VOLUME_REMOUNTED(INFO),
   JOIN_KEY_CREATED(INFO),
   JOIN_KEY_REVOKED(INFO),
 
@@ -70,6 +76,10 @@ public enum EventType {
   STACK_FILES_UPLOADED(INFO),
   STACK_PASSWORDS_READ(INFO),
   STACK_OWNER_CHANGED(INFO),
+  BACKUP_REPOSITORY_SET(INFO),
+  BACKUP_CREDENTIALS_READ(INFO),
+  BACKUP_FILE_READ(INFO),
+  CLUSTER_RESTORED(WARNING),
   SECRET_SET(INFO),
   SECRET_ROTATED(INFO),
   SECRET_REMOVED(INFO),

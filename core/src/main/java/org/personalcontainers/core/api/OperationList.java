@@ -20,10 +20,15 @@ public record OperationList(List<Item> operations) {
     RESOLVE_SPLIT_BRAIN,
     DELETE_VOLUME,
     REPLICATE_VOLUME,
+    MOVE_VOLUME,
     CHANGE_BRICKS,
     SWITCH_STORAGE_TLS,
     REPLACE_NODE,
-    RECOVER_CLUSTER
+    RECOVER_CLUSTER,
+    BACK_UP,
+    RESTORE,
+    TEST_RESTORE,
+    PRUNE_BACKUPS
   }
 
   /**

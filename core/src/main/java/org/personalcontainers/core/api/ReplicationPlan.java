@@ -16,6 +16,7 @@ import org.personalcontainers.core.status.DirectoryContents;
  * @param nodes the nodes that will hold a brick; empty without a source
  * @param restarts the services and other containers that are restarted once
  * @param specDiff the change to cluster.yml; empty if there is none
+ * @param localVolumes the named volumes that stay on one node until they are moved to block volumes
  * @param operation empty in a dry run
  */
 public record ReplicationPlan(
@@ -25,11 +26,13 @@ public record ReplicationPlan(
     List<NodeName> nodes,
     List<String> restarts,
     String specDiff,
+    List<String> localVolumes,
     Optional<OperationId> operation) {
   public ReplicationPlan {
     directories = List.copyOf(directories);
     nodes = List.copyOf(nodes);
     restarts = List.copyOf(restarts);
+    localVolumes = List.copyOf(localVolumes);
   }
 
   /** One node's directory of the local volume. */

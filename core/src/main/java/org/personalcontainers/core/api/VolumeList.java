@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -20,23 +21,55 @@ public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
   }
 
   /**
-   * A named Docker volume on one node.
+   * A named volume of a stack, or a Docker volume that was created by hand.
    *
+   * @param node the node that has it; empty for a shared volume and a detached block volume
    * @param stack the stack that created it or is pinned to it
-   * @param sizeBytes empty if Docker did not report it in time
+   * @param sizeBytes the size of a block volume, or of the files in a local one; empty if unknown
+   * @param limitBytes the size to which a block volume can grow
+   * @param copies the copies that it is configured to have
+   * @param onlineCopies the copies whose brick or node responds
    */
   public record NamedVolume(
       String name,
-      NodeName node,
+      StorageKind kind,
+      Optional<NodeName> node,
       Optional<String> stack,
       Optional<Long> sizeBytes,
-      NamedState state) {}
+      Optional<Integer> usedPercent,
+      Optional<Long> limitBytes,
+      int copies,
+      int onlineCopies,
+      NamedState state) {
+    public static NamedVolume local(
+        String name,
+        NodeName node,
+        Optional<String> stack,
+        Optional<Long> sizeBytes,
+        NamedState state) {
+      return new NamedVolume(
+          name,
+          StorageKind.LOCAL,
+          Optional.of(node),
+          stack,
+          sizeBytes,
+          Optional.empty(),
+          Optional.empty(),
+          1,
+          state == NamedState.UNREACHABLE ? 0 : 1,
+          state);
+    }
+  }
 
   /** The state of a named volume. */
   public enum NamedState {
     /** A running container mounts it. */
     IN_USE,
     UNUSED,
+    /** A shared volume, which is mounted on every node. */
+    AVAILABLE,
+    /** A block volume that its stack needs, but that is not mounted where it belongs. */
+    ATTACHING,
     /** Its node did not respond. */
     UNREACHABLE
   }

@@ -13,10 +13,16 @@ import org.personalcontainers.core.spec.SortedCopies;
  *
  * @param time when the report was made, by the clock that also set the times of the findings
  * @param ageSeconds present if it includes the last known status of slow nodes
+ * @param named the named volumes; empty unless they were requested
  */
-public record VolumeStatusList(Instant time, List<Item> volumes, Optional<Long> ageSeconds) {
+public record VolumeStatusList(
+    Instant time,
+    List<Item> volumes,
+    Optional<Long> ageSeconds,
+    List<VolumeList.NamedVolume> named) {
   public VolumeStatusList {
     volumes = List.copyOf(volumes);
+    named = List.copyOf(named);
   }
 
   /**

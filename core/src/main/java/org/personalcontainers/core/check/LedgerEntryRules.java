@@ -45,6 +45,8 @@ final class LedgerEntryRules {
               .ifPresent(other -> createdTwice(step, "operation " + other.id() + " is running"));
       case LedgerEntry.OperationFinished finished -> requireRunning(step, finished.id());
       case LedgerEntry.OperationApproved approved -> requireRunning(step, approved.id());
+      case LedgerEntry.OperationAdvanced advanced -> requireRunning(step, advanced.id());
+      case LedgerEntry.JobFinished(var job, _) -> requireRunning(step, job.operation());
       case LedgerEntry.VolumeDeleted _, LedgerEntry.NodeReplaced _ -> {} // See OperationRules.
       case LedgerEntry.SwarmPending pending -> {
         if (!(context.ledger().swarm() instanceof SwarmRecord.NotCreated)) {
@@ -69,6 +71,7 @@ final class LedgerEntryRules {
       case LedgerEntry.DirectoryReplaced replaced -> check(step, replaced);
       case LedgerEntry.BrickReplacementPending pending -> check(step, pending);
       case LedgerEntry.BrickReplaced replaced -> check(step, replaced);
+      case LedgerEntry.BlockEntry change -> new BlockRules(context, violations).check(step, change);
       case LedgerEntry.BrickSetEntry change ->
           new BrickSetRules(context, violations).check(step, change);
       case LedgerEntry.PeerDetached detached ->

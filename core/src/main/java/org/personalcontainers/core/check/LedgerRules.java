@@ -14,6 +14,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
@@ -28,7 +29,7 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
   void check(Step step) {
     switch (step) {
       case WriteLedger write -> {}
-      case HostStep host -> {}
+      case HostStep _, BlockStep _ -> {}
       case SwarmStep swarm -> checkSwarm(swarm);
       case StorageStep storage -> checkStorage(storage);
     }
@@ -43,6 +44,7 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
       case SwarmStep.CreateMacvlan create -> requireCreated(create, create.swarm());
       case SwarmStep.DeployStack deploy -> requireCreated(deploy, deploy.swarm());
       case SwarmStep.RemoveStack remove -> requireCreated(remove, remove.swarm());
+      case SwarmStep.ReplaceTasks replace -> requireCreated(replace, replace.swarm());
       case SwarmStep.UnpinService unpin -> requireCreated(unpin, unpin.swarm());
       case SwarmStep.CreateMacvlanRange create -> checkRange(create);
       default -> {}

@@ -7,12 +7,16 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.operation.BackupJob;
+import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.HostStep;
@@ -46,7 +50,58 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
       case HostStep.StartJob(_, JobId id, BackgroundJob.OverwriteVersions job) ->
           new SplitBrainRules(context, violations).check(step, id, job);
       case WriteLedger(LedgerEntry.NodeReplaced replaced) -> requireReplaced(step, replaced);
+      case HostStep.StartJob(_, _, BackgroundJob.DeleteFiles(var location)) ->
+          requireDataDeletion(step, location);
+      case WriteLedger(LedgerEntry.BlockDeleted(var volume)) ->
+          requireDataDeletion(step, new DataLocation.Block(volume));
+      case HostStep.StartJob(var node, _, BackgroundJob.CopyFiles(var from, var to, _)) ->
+          requireStoppedStack(step, new OperationTask.MoveData.Copy(node, from, to));
+      case HostStep.StartJob(_, JobId id, BackgroundJob.Backup(BackupJob.RestorePart _)) ->
+          requireRestore(step, id);
       default -> {}
+    }
+  }
+
+  private void requireRestore(Step step, JobId id) {
+    Operation operation = context.ledger().operations().get(id.operation()).orElse(null);
+    if (operation == null
+        || !(operation.task() instanceof OperationTask.Backup(BackupAction.Restore restore, _))
+        || (restore.replaces() && !operation.approved())) {
+      violations.add(PlanInvariant.UNAPPROVED, step, "no approved operation restores the data");
+    } else if (restore.stack().filter(stack -> !isAbsent(stack)).isPresent()) {
+      violations.add(PlanInvariant.PRECONDITION_NOT_MET, step, "the stack may be running");
+    }
+  }
+
+  private boolean isAbsent(StackName stack) {
+    return context
+        .swarm()
+        .flatMap(swarm -> swarm.stacks().ifKnown())
+        .filter(stacks -> !stacks.containsKey(stack))
+        .isPresent();
+  }
+
+  private void requireDataDeletion(Step step, DataLocation location) {
+    if (context.ledger().operations().running().stream()
+        .noneMatch(
+            operation ->
+                operation.approved()
+                    && operation.task() instanceof OperationTask.DeleteData task
+                    && task.locations().contains(location))) {
+      violations.add(PlanInvariant.UNAPPROVED, step, "no approved operation deletes the data");
+    }
+    if (location instanceof DataLocation.Block(var volume)
+        && context.ledger().blocks().holder(volume).isPresent()) {
+      violations.add(PlanInvariant.PRECONDITION_NOT_MET, step, "a node holds the volume");
+    }
+  }
+
+  private void requireStoppedStack(Step step, OperationTask.MoveData.Copy copy) {
+    if (context.ledger().operations().running(OperationTask.MoveData.class).stream()
+        .filter(task -> task.copies().contains(copy))
+        .filter(task -> task.phase() == OperationTask.DataTask.Phase.WORKING)
+        .noneMatch(task -> isAbsent(task.stack()))) {
+      violations.add(PlanInvariant.PRECONDITION_NOT_MET, step, "the stack may be running");
     }
   }
 
@@ -59,6 +114,9 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
     }
     if (context.ledger().hasBrickOn(entry.oldNode())) {
       violations.add(PlanInvariant.BRICK_MAY_HOLD_DATA, step, "the node still has a brick");
+    }
+    if (!context.ledger().blocks().heldBy(entry.oldNode()).isEmpty()) {
+      violations.add(PlanInvariant.PRECONDITION_NOT_MET, step, "the node holds a block volume");
     }
   }
 

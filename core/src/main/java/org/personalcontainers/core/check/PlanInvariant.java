@@ -43,6 +43,8 @@ public enum PlanInvariant {
    * heal.
    */
   UNSAFE_DISRUPTION,
+  /** A block volume could be written to by two nodes. */
+  TWO_WRITERS,
   /** A step mounts a volume that is not started, or writes files where nothing is mounted. */
   INVALID_MOUNT,
   /**

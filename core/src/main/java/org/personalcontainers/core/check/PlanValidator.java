@@ -7,6 +7,7 @@ import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
@@ -75,6 +76,7 @@ public final class PlanValidator {
     switch (nodeStep) {
       case HostStep.StartJob _, HostStep.RemoveJob _ -> {}
       case HostStep step -> violations.requireKnown(status.get().host(), "host status", step);
+      case BlockStep step -> new BlockRules(context, violations).check(step, status.get());
       case SwarmStep step -> new SwarmRules(context, violations).check(step, status.get());
       case StorageStep step -> new StorageRules(context, violations).check(step, status.get());
     }

@@ -44,6 +44,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
       case SwarmStep.CreateMacvlanRange create -> checkRange(create, status);
       case SwarmStep.DeployStack deploy -> checkStack(deploy, status);
       case SwarmStep.RemoveStack remove -> checkStack(remove, status);
+      case SwarmStep.ReplaceTasks replace -> checkStack(replace, status);
       case SwarmStep.UnpinService unpin -> {
         checkStack(unpin, status);
         new ReplicationRules(context, violations).check(unpin, status);

@@ -5,11 +5,13 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.FirewallMode;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
@@ -21,6 +23,7 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   void check(Step step) {
     switch (step) {
       case WriteLedger(LedgerEntry entry) -> checkEntry(step, entry);
+      case BlockStep block -> {} // See BlockRules.
       case HostStep host -> checkHost(host);
       case SwarmStep swarm -> checkSwarm(swarm);
       case StorageStep storage -> checkStorage(storage);
@@ -33,6 +36,13 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
       case HostStep.WriteFirewall write -> requireFirewallMode(step, FirewallMode.ON);
       case HostStep.RemoveFirewall remove -> requireFirewallMode(step, FirewallMode.OFF);
       case HostStep.InstallCertificates install -> checkCertificates(install);
+      case HostStep.ConfigureVip configure
+          when configure.config().isPresent()
+              && !configure
+                  .config()
+                  .map(FloatingAddress::address)
+                  .equals(context.spec().ingress().vip()) ->
+          violations.add(PlanInvariant.NOT_IN_SPEC, step, "the spec has another floating address");
       case HostStep.ConfigureInternalIngress configure
           when !configure.config().equals(context.spec().ingress().internalOn(step.node())) ->
           violations.add(
@@ -62,6 +72,9 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   private void checkEntry(Step step, LedgerEntry entry) {
     switch (entry) {
       case LedgerEntry.OperationApproved _,
+          LedgerEntry.OperationAdvanced _,
+          LedgerEntry.JobFinished _,
+          LedgerEntry.BlockEntry _,
           LedgerEntry.NodeReplaced _,
           LedgerEntry.VolumeDeleted _ -> {}
       case LedgerEntry.OperationStarted _, LedgerEntry.OperationFinished _ -> {}

@@ -21,6 +21,7 @@ public sealed interface DesiredStack {
    * @param gate empty if an earlier version made the deployment, which counts as passed
    * @param earlierUpdates the start times of the updates that swarm had begun before this
    *     deployment; empty if there were none
+   * @param blockVolumes empty if the stack has none
    */
   record Running(
       ContentHash content,
@@ -29,10 +30,12 @@ public sealed interface DesiredStack {
       Optional<ContentHash> settings,
       Optional<Integer> lastGoodRevision,
       Optional<HealthGate> gate,
-      Optional<List<Instant>> earlierUpdates)
+      Optional<List<Instant>> earlierUpdates,
+      Optional<List<BlockVolumeGroup>> blockVolumes)
       implements DesiredStack {
     public Running {
       services = SortedCopies.copy(services);
+      blockVolumes = blockVolumes.filter(groups -> !groups.isEmpty()).map(List::copyOf);
     }
 
     /** For a stack without settings in cluster.yml and without an earlier revision. */
@@ -44,16 +47,41 @@ public sealed interface DesiredStack {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 
     public Running withSettings(Optional<ContentHash> newSettings) {
       return new Running(
-          content, services, since, newSettings, lastGoodRevision, gate, earlierUpdates);
+          content,
+          services,
+          since,
+          newSettings,
+          lastGoodRevision,
+          gate,
+          earlierUpdates,
+          blockVolumes);
     }
 
     public Running withLastGoodRevision(Optional<Integer> revision) {
-      return new Running(content, services, since, settings, revision, gate, earlierUpdates);
+      return new Running(
+          content, services, since, settings, revision, gate, earlierUpdates, blockVolumes);
+    }
+
+    public Running withBlockVolumes(List<BlockVolumeGroup> groups) {
+      return new Running(
+          content,
+          services,
+          since,
+          settings,
+          lastGoodRevision,
+          gate,
+          earlierUpdates,
+          Optional.of(groups));
+    }
+
+    public List<BlockVolumeGroup> blockVolumeGroups() {
+      return blockVolumes.orElse(List.of());
     }
 
     public Running withGate(HealthGate newGate) {
@@ -64,7 +92,8 @@ public sealed interface DesiredStack {
           settings,
           lastGoodRevision,
           Optional.of(newGate),
-          earlierUpdates);
+          earlierUpdates,
+          blockVolumes);
     }
 
     /** Records the state of the stack before this deployment. */
@@ -76,7 +105,8 @@ public sealed interface DesiredStack {
           settings,
           lastGoodRevision,
           gate,
-          Optional.of(List.copyOf(updates)).filter(list -> !list.isEmpty()));
+          Optional.of(List.copyOf(updates)).filter(list -> !list.isEmpty()),
+          blockVolumes);
     }
 
     public boolean hasPassed() {

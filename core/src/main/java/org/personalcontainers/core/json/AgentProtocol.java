@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -22,6 +23,7 @@ import org.personalcontainers.core.step.StepResult;
 public final class AgentProtocol {
   private static final String STORAGE = "storage";
   private static final String REGISTRIES = "registries";
+  private static final String REPOSITORY = "repository";
   private static final String TOKEN = "token";
   private static final String STACK = "stack";
   private static final String CERTIFICATES = "certificates";
@@ -58,6 +60,9 @@ public final class AgentProtocol {
     payload
         .storage()
         .ifPresent(storage -> fields.put(STORAGE, tree(StorageCertificates.class, storage)));
+    payload
+        .repository()
+        .ifPresent(access -> fields.put(REPOSITORY, tree(RepositoryAccess.class, access)));
     if (!payload.registries().isEmpty()) {
       fields.put(
           REGISTRIES,
@@ -116,8 +121,8 @@ public final class AgentProtocol {
                 .map(all -> read(RegistryRequest.ApplyCredentials.class, all))
                 .map(RegistryRequest.ApplyCredentials::credentials)
                 .orElse(List.of()),
-            optionalField(fields, STORAGE)
-                .map(storage -> read(StorageCertificates.class, storage)));
+            optionalField(fields, STORAGE).map(storage -> read(StorageCertificates.class, storage)),
+            optionalField(fields, REPOSITORY).map(access -> read(RepositoryAccess.class, access)));
     return new StepEnvelope(request(fields.getOrDefault("request", new JsonValue.Null())), payload);
   }
 

@@ -10,4 +10,7 @@ import java.util.Optional;
 public record ProbeResponse(Optional<Integer> status) {
   /** The result of probing the public ports of the ingress on another node. */
   public record Ports(boolean isUp) {}
+
+  /** Why a node cannot use a floating address; empty if it can. */
+  public record Address(Optional<String> problem) {}
 }

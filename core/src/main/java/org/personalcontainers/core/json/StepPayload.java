@@ -1,7 +1,10 @@
 package org.personalcontainers.core.json;
 
+import static java.util.Optional.empty;
+
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -16,42 +19,44 @@ import org.personalcontainers.core.image.RegistryCredential;
  * @param certificates the certificate bundle for an ingress node
  * @param registries the registry credentials for a deploy step
  * @param storage the certificates for Gluster
+ * @param repository the credentials for a backup job
  */
 public record StepPayload(
     Optional<SwarmJoinTokenMessage> token,
     Optional<RenderedStack> stack,
     Optional<CertificateBundle> certificates,
     List<RegistryCredential> registries,
-    Optional<StorageCertificates> storage) {
+    Optional<StorageCertificates> storage,
+    Optional<RepositoryAccess> repository) {
   public static final StepPayload NONE =
-      new StepPayload(
-          Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+      new StepPayload(empty(), empty(), empty(), List.of(), empty(), empty());
 
   public StepPayload {
     registries = List.copyOf(registries);
   }
 
   public static StepPayload of(SwarmJoinTokenMessage token) {
-    return new StepPayload(
-        Optional.of(token), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+    return new StepPayload(Optional.of(token), empty(), empty(), List.of(), empty(), empty());
   }
 
   public static StepPayload of(RenderedStack stack) {
-    return new StepPayload(
-        Optional.empty(), Optional.of(stack), Optional.empty(), List.of(), Optional.empty());
+    return new StepPayload(empty(), Optional.of(stack), empty(), List.of(), empty(), empty());
   }
 
   public static StepPayload of(CertificateBundle certificates) {
     return new StepPayload(
-        Optional.empty(), Optional.empty(), Optional.of(certificates), List.of(), Optional.empty());
+        empty(), empty(), Optional.of(certificates), List.of(), empty(), empty());
   }
 
   public static StepPayload of(StorageCertificates storage) {
-    return new StepPayload(
-        Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.of(storage));
+    return new StepPayload(empty(), empty(), empty(), List.of(), Optional.of(storage), empty());
+  }
+
+  public static StepPayload of(RepositoryAccess repository) {
+    return new StepPayload(empty(), empty(), empty(), List.of(), empty(), Optional.of(repository));
   }
 
   public StepPayload withRegistries(List<RegistryCredential> credentials) {
-    return new StepPayload(token, stack, certificates, credentials, storage);
+    return new StepPayload(token, stack, certificates, credentials, storage, repository);
   }
 }

@@ -32,6 +32,7 @@ import org.personalcontainers.core.status.PeerId;
  *     operator turns TLS on
  * @param lost the nodes that a recovery gave up and that may still have their former swarm and
  *     Gluster state. They stay locked out, even if they are admitted again. Empty if there are none
+ * @param blockVolumes empty until the first block volume is assigned
  */
 public record Ledger(
     ClusterId cluster,
@@ -44,7 +45,8 @@ public record Ledger(
     Optional<SortedSet<NodeName>> removed,
     @StoredDefault("{\"all\":[]}") Operations operations,
     Optional<StorageTlsRecord> storageTls,
-    Optional<SortedSet<NodeName>> lost) {
+    Optional<SortedSet<NodeName>> lost,
+    Optional<BlockLedger> blockVolumes) {
   public Ledger {
     peers = SortedCopies.copy(peers);
     ranges = SortedCopies.copy(ranges);
@@ -75,6 +77,7 @@ public record Ledger(
         approvals,
         Optional.empty(),
         Operations.NONE,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
@@ -248,6 +251,14 @@ public record Ledger(
     return copy(next -> next.volumes = SortedCopies.without(volumes, volume));
   }
 
+  public BlockLedger blocks() {
+    return blockVolumes.orElse(BlockLedger.NONE);
+  }
+
+  public Ledger with(BlockLedger updated) {
+    return copy(next -> next.blockVolumes = Optional.of(updated));
+  }
+
   public Ledger with(Operations updated) {
     return copy(next -> next.operations = updated);
   }
@@ -299,7 +310,8 @@ public record Ledger(
         next.removed,
         next.operations,
         next.storageTls,
-        next.lost);
+        next.lost,
+        next.blockVolumes);
   }
 
   /** The components of a modified copy. */
@@ -314,5 +326,6 @@ public record Ledger(
     private Operations operations = operations();
     private Optional<StorageTlsRecord> storageTls = storageTls();
     private Optional<SortedSet<NodeName>> lost = lost();
+    private Optional<BlockLedger> blockVolumes = blockVolumes();
   }
 }

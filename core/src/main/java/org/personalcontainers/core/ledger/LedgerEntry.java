@@ -2,11 +2,17 @@ package org.personalcontainers.core.ledger;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.PeerId;
@@ -26,6 +32,13 @@ public sealed interface LedgerEntry {
    * expire.
    */
   record OperationApproved(OperationId id, String consequence) implements LedgerEntry {}
+
+  /** The operation enters its next phase. */
+  record OperationAdvanced(OperationId id, OperationTask.DataTask.Phase phase)
+      implements LedgerEntry {}
+
+  /** The next job of a backup operation has succeeded or failed. */
+  record JobFinished(JobId job, JobStatus outcome) implements LedgerEntry {}
 
   /** The volume and its bricks are deleted, so its name can be reused. */
   record VolumeDeleted(VolumeName volume) implements LedgerEntry {}
@@ -145,4 +158,82 @@ public sealed interface LedgerEntry {
 
   /** The node has left the Gluster pool. It can join again with any UUID. */
   record PeerDetached(NodeName node, PeerId id) implements LedgerEntry {}
+
+  /** A change to the block volumes. */
+  sealed interface BlockEntry extends LedgerEntry {
+    /** Returns what the entry changes. A plan has one entry for each subject. */
+    String subject();
+
+    String description();
+  }
+
+  /** The node may attach the volume. */
+  record BlockAssigned(BlockVolumeName volume, StackName stack, NodeName node, long generation)
+      implements BlockEntry {
+    @Override
+    public String subject() {
+      return "block volume " + volume;
+    }
+
+    @Override
+    public String description() {
+      return "that " + node + " holds " + subject();
+    }
+  }
+
+  record BlockCreated(BlockVolumeName volume) implements BlockEntry {
+    @Override
+    public String subject() {
+      return "block volume " + volume;
+    }
+
+    @Override
+    public String description() {
+      return "that " + subject() + " was created";
+    }
+  }
+
+  /** The node has confirmed the detach, or a quorum of bricks has confirmed its fence. */
+  record BlockReleased(BlockVolumeName volume, NodeName node, long generation, boolean fenced)
+      implements BlockEntry {
+    @Override
+    public String subject() {
+      return "block volume " + volume;
+    }
+
+    @Override
+    public String description() {
+      return "that " + node + " no longer holds " + subject();
+    }
+  }
+
+  /** The image is deleted, so the name can be reused. */
+  record BlockDeleted(BlockVolumeName volume) implements BlockEntry {
+    @Override
+    public String subject() {
+      return "block volume " + volume;
+    }
+
+    @Override
+    public String description() {
+      return "that " + subject() + " was deleted";
+    }
+  }
+
+  /** Exactly these nodes must be kept away from the bricks. */
+  record FenceChanged(SortedSet<NodeName> nodes, long generation) implements BlockEntry {
+    public FenceChanged {
+      nodes = SortedCopies.copy(nodes);
+    }
+
+    @Override
+    public String subject() {
+      return "fence";
+    }
+
+    @Override
+    public String description() {
+      return nodes.isEmpty() ? "that no node is fenced" : "the fenced nodes " + nodes;
+    }
+  }
 }

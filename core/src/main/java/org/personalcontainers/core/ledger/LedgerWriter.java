@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.personalcontainers.core.operation.BackupProgress;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
@@ -31,6 +32,13 @@ public final class LedgerWriter {
       case LedgerEntry.OperationStarted started -> startOperation(ledger, started.task());
       case LedgerEntry.OperationApproved approved ->
           updateOperation(ledger, approved.id(), Operation::withApproval);
+      case LedgerEntry.OperationAdvanced(var id, var phase) ->
+          ledger.operations().get(id).map(Operation::task).orElse(null)
+                      instanceof OperationTask.DataTask task
+                  && task.phase().compareTo(phase) < 0
+              ? updateOperation(ledger, id, running -> running.withTask(task.withPhase(phase)))
+              : rejected("operation " + id + " is in another phase");
+      case LedgerEntry.JobFinished finished -> recordJob(ledger, finished);
       case LedgerEntry.VolumeDeleted deleted -> written(ledger.without(deleted.volume()));
       case LedgerEntry.OperationFinished(var id, var state, var message) ->
           updateOperation(
@@ -63,8 +71,28 @@ public final class LedgerWriter {
       case LedgerEntry.BrickReplacementPending pending -> recordReplacementPending(ledger, pending);
       case LedgerEntry.BrickReplaced replaced -> recordBrickReplaced(ledger, replaced);
       case LedgerEntry.BrickSetEntry change -> changeBricks(ledger, change);
+      case LedgerEntry.BlockEntry change ->
+          ledger
+              .blocks()
+              .write(change)
+              .map(blocks -> written(ledger.with(blocks)))
+              .orElseGet(() -> rejected("the " + change.subject() + " has changed"));
       case LedgerEntry.PeerDetached detached -> detachPeer(ledger, detached);
     };
+  }
+
+  private static Outcome recordJob(Ledger ledger, LedgerEntry.JobFinished entry) {
+    OperationId id = entry.job().operation();
+    if (ledger.operations().get(id).map(Operation::task).orElse(null)
+            instanceof OperationTask.Backup task
+        && task.progress().flatMap(BackupProgress::next).isPresent()
+        && task.jobName().equals(entry.job().name())) {
+      var next =
+          new OperationTask.Backup(
+              task.action(), task.progress().map(it -> it.with(entry.outcome())));
+      return updateOperation(ledger, id, running -> running.withTask(next));
+    }
+    return rejected("job " + entry.job() + " is not the next one");
   }
 
   private static Outcome startOperation(Ledger ledger, OperationTask task) {

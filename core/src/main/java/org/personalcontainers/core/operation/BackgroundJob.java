@@ -123,6 +123,56 @@ public sealed interface BackgroundJob {
     }
   }
 
+  /** Measures data. The result is a {@code DataUsage}. */
+  record MeasureData(DataLocation location) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "measure " + location.description();
+    }
+  }
+
+  /** Waits until no container on the node uses the data. Fails after a few minutes. */
+  record AwaitUnused(List<DataLocation> locations) implements BackgroundJob {
+    public AwaitUnused {
+      locations = List.copyOf(locations);
+    }
+
+    @Override
+    public String description() {
+      return "wait for the containers to stop";
+    }
+  }
+
+  /** Copies all files with their metadata, writes them to disk, and compares both sides. */
+  record CopyFiles(DataLocation from, DataLocation to, long bytes) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "copy " + from.description();
+    }
+  }
+
+  /** Deletes an image, a Docker volume or a directory, if it exists. */
+  record DeleteFiles(DataLocation location) implements BackgroundJob {
+    public DeleteFiles {
+      if (location instanceof DataLocation.Shared(var mount, var path) && path.equals(mount)) {
+        throw new IllegalArgumentException(path + " is a whole volume");
+      }
+    }
+
+    @Override
+    public String description() {
+      return "delete " + location.description();
+    }
+  }
+
+  /** Uses the backup repository. */
+  record Backup(BackupJob job) implements BackgroundJob {
+    @Override
+    public String description() {
+      return job.description();
+    }
+  }
+
   /** Restarts glusterd, which closes the connections of mounts to it. Bricks keep running. */
   record RestartGlusterd() implements BackgroundJob {
     @Override

@@ -47,6 +47,7 @@ public record Operation(
   boolean supersedes(Operation earlier) {
     boolean succeeded = state == State.SUCCEEDED;
     return id.compareTo(earlier.id) > 0
+        && !earlier.isRunning()
         && task.scope().equals(earlier.task.scope())
         && (task.isLike(earlier.task)
             ? succeeded || approved || !earlier.approved
@@ -69,6 +70,11 @@ public record Operation(
         approved,
         startedAt,
         finishedAt);
+  }
+
+  public Operation withTask(OperationTask next) {
+    return new Operation(
+        id, next, state, requestedBy, message, revision, retried, approved, startedAt, finishedAt);
   }
 
   public Operation withRetry() {

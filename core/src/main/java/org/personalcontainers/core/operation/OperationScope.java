@@ -10,8 +10,14 @@ public sealed interface OperationScope {
 
   record OfStack(StackName name) implements OperationScope {}
 
+  /** Data that belongs to no stack. */
+  record OfData(DataLocation location) implements OperationScope {}
+
   /** The operation takes the node out of service. */
   record OfNode(NodeName name) implements OperationScope {}
+
+  /** The backups that belong to no stack. */
+  record OfRepository() implements OperationScope {}
 
   record OfCluster() implements OperationScope {}
 

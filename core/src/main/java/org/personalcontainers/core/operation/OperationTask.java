@@ -1,16 +1,20 @@
 package org.personalcontainers.core.operation;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 
 /** What an operation does: its type, targets and parameters. It is stored in the ledger. */
@@ -25,6 +29,17 @@ public sealed interface OperationTask {
       case DeleteVolume task -> new OperationScope.OfVolume(task.name());
       case ReplicateVolume task -> new OperationScope.OfVolume(task.name());
       case ChangeBricks task -> new OperationScope.OfVolume(task.name());
+      case MoveBlockVolume task -> new OperationScope.OfStack(task.stack());
+      case MoveData task -> new OperationScope.OfStack(task.stack());
+      case DeleteData task ->
+          task.stack()
+              .<OperationScope>map(OperationScope.OfStack::new)
+              .orElse(new OperationScope.OfData(task.locations().getFirst()));
+      case Backup task ->
+          task.action()
+              .stack()
+              .<OperationScope>map(OperationScope.OfStack::new)
+              .orElse(new OperationScope.OfRepository());
       case ReplaceNode task -> new OperationScope.OfNode(task.oldNode());
       case SwitchStorageTls _, RecoverCluster _ -> new OperationScope.OfCluster();
     };
@@ -37,6 +52,16 @@ public sealed interface OperationTask {
         : Optional.empty();
   }
 
+  /** Returns the stack that must not run in the task's current phase. */
+  default Optional<StackName> stoppedStack() {
+    return switch (this) {
+      case MoveData move when move.phase() != DataTask.Phase.PREPARING -> Optional.of(move.stack());
+      case Backup(var action, var progress) ->
+          progress.filter(BackupProgress::stopsStack).flatMap(_ -> action.stack());
+      default -> Optional.empty();
+    };
+  }
+
   /** Returns whether the other task has the same type and scope. */
   default boolean isLike(OperationTask other) {
     return getClass().equals(other.getClass()) && scope().equals(other.scope());
@@ -46,6 +71,7 @@ public sealed interface OperationTask {
   default boolean cancelable(Ledger ledger) {
     return switch (this) {
       case HealFiles _, ResolveSplitBrain _, DeleteVolume _, ChangeBricks _, ReplaceNode _ -> true;
+      case MoveBlockVolume _, DataTask _, Backup _ -> true;
       case ReplicateVolume task -> ledger.volumes().get(task.name()) instanceof VolumeRecord.Local;
       // In the last phase, canceling only starts the services without waiting for all mounts.
       case SwitchStorageTls task -> ledger.usesStorageTls() == task.enabled();
@@ -120,6 +146,158 @@ public sealed interface OperationTask {
     @Override
     public String description() {
       return "delete volume " + name;
+    }
+  }
+
+  /** Attaches a block volume, and the volumes that must be with it, on another node. */
+  record MoveBlockVolume(StackName stack, BlockVolumeName name, NodeName node)
+      implements OperationTask {
+    @Override
+    public String description() {
+      return "move volume " + name + " to " + node;
+    }
+  }
+
+  /** A task whose phase is in the ledger, because other planners depend on it. */
+  sealed interface DataTask extends OperationTask {
+    /** The phases, in order. */
+    enum Phase {
+      /** No data is changed yet. */
+      PREPARING,
+      WORKING,
+      /** The leader updates the stack's documents, and ends the operation in the same commit. */
+      COMMITTING
+    }
+
+    Phase phase();
+
+    DataTask withPhase(Phase next);
+
+    /** Returns all data that the task reads, writes or deletes. */
+    List<DataLocation> locations();
+  }
+
+  /**
+   * Copies a stack's data and makes the stack use the copy. The stack is stopped from the second
+   * phase until the operation ends. It changes only when the operation succeeds.
+   *
+   * @param name the name under which the stack's documents record the data
+   * @param copies two if the data gets to another node's disk through the shared volume
+   * @param limitBytes the size limit of the block volume, if one is involved
+   * @param node the node to which a new block volume moves afterwards
+   */
+  record MoveData(
+      StackName stack,
+      String name,
+      List<Copy> copies,
+      long limitBytes,
+      Optional<NodeName> node,
+      Phase phase)
+      implements DataTask {
+    public MoveData {
+      copies = List.copyOf(copies);
+    }
+
+    /** A copy and the node that makes it. */
+    public record Copy(NodeName node, DataLocation from, DataLocation to) {}
+
+    @Override
+    public List<DataLocation> locations() {
+      return copies.stream().flatMap(copy -> Stream.of(copy.from(), copy.to())).toList();
+    }
+
+    public DataLocation source() {
+      return copies.getFirst().from();
+    }
+
+    public DataLocation target() {
+      return copies.getLast().to();
+    }
+
+    @Override
+    public DataTask withPhase(Phase next) {
+      return new MoveData(stack, name, copies, limitBytes, node, next);
+    }
+
+    @Override
+    public String description() {
+      return "move " + source().description() + " to " + target().description();
+    }
+  }
+
+  /**
+   * Deletes data that no stack uses.
+   *
+   * @param stack the stack that had the data; it cannot be deployed during the operation
+   * @param via the node that deletes the images of block volumes
+   */
+  record DeleteData(
+      Optional<StackName> stack, List<DataLocation> locations, NodeName via, Phase phase)
+      implements DataTask {
+    public DeleteData {
+      locations = List.copyOf(locations);
+    }
+
+    @Override
+    public DataTask withPhase(Phase next) {
+      return new DeleteData(stack, locations, via, next);
+    }
+
+    @Override
+    public String description() {
+      return locations.stream()
+          .map(DataLocation::description)
+          .collect(Collectors.joining(", ", "delete ", ""));
+    }
+  }
+
+  /**
+   * Uses the backup repository. These operations wait in a queue, and run one at a time.
+   *
+   * @param progress empty until it is the operation's turn
+   */
+  record Backup(BackupAction action, Optional<BackupProgress> progress) implements OperationTask {
+    public Backup(BackupAction action) {
+      this(action, Optional.empty());
+    }
+
+    /** Returns the name of the next job. */
+    public String jobName() {
+      String stage =
+          action instanceof BackupAction.Restore restore ? restore.stage().name() : "job";
+      return stage.toLowerCase(Locale.ROOT)
+          + "-"
+          + progress.map(it -> it.results().size()).orElse(0);
+    }
+
+    /** Returns whether the operation is about to change the stack's revision. */
+    public boolean changesStack() {
+      return action instanceof BackupAction.Restore
+          || (action instanceof BackupAction.BackUp backUp && backUp.deploys().isPresent());
+    }
+
+    /** Only a restore that writes takes over from one that has written. */
+    @Override
+    public boolean isLike(OperationTask other) {
+      return OperationTask.super.isLike(other)
+          && ((Backup) other).action.getClass().equals(action.getClass())
+          && (writes() || !((Backup) other).writes());
+    }
+
+    /** Returns whether this is a restore that has begun to change data. */
+    public boolean writes() {
+      return action instanceof BackupAction.Restore restore
+          && restore.stage() == BackupAction.Restore.Stage.WRITE;
+    }
+
+    @Override
+    public String description() {
+      return action.description();
+    }
+
+    @Override
+    public OperationTask forHistory() {
+      return new Backup(action);
     }
   }
 

@@ -31,6 +31,15 @@ public record Operations(List<Operation> all) {
     return all.stream().filter(Operation::isRunning).toList();
   }
 
+  /** Returns the tasks of one type that are running. */
+  public <T extends OperationTask> List<T> running(Class<T> type) {
+    return running().stream()
+        .map(Operation::task)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
+  }
+
   /**
    * Returns the running operations, and the failed and canceled ones whose work no later operation
    * has taken over. They are never dropped. There are at most two for each type and scope.
@@ -55,11 +64,7 @@ public record Operations(List<Operation> all) {
 
   /** Returns the task of the running recovery. */
   public Optional<OperationTask.RecoverCluster> recovery() {
-    return running().stream()
-        .map(Operation::task)
-        .filter(OperationTask.RecoverCluster.class::isInstance)
-        .map(OperationTask.RecoverCluster.class::cast)
-        .findFirst();
+    return running(OperationTask.RecoverCluster.class).stream().findFirst();
   }
 
   /** Returns the running operation that prevents another one from starting in the scope. */

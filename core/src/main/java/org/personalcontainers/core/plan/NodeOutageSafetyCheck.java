@@ -101,7 +101,8 @@ public final class NodeOutageSafetyCheck {
               Stream.ofNullable(input.ledger().volumes().get(volume))
                   .flatMap(record -> record.directories().stream())
                   .anyMatch(directory -> directory.node().equals(node));
-          case OperationScope.OfStack _ -> false;
+          case OperationScope.OfStack _, OperationScope.OfData _, OperationScope.OfRepository _ ->
+              false;
         };
     return input
         .status(node)

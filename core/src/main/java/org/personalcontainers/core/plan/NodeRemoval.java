@@ -60,8 +60,7 @@ public record NodeRemoval(ClusterSpec spec, Ledger ledger, NodeName node) {
     boolean local =
         Stream.concat(volumes.keySet().stream(), ledger.volumes().keySet().stream())
             .allMatch(this::isLocal);
-    return new StorageSpec(
-        local ? StorageSpec.Driver.LOCAL : storage.driver(), volumes, storage.tls());
+    return storage.with(local ? StorageSpec.Driver.LOCAL : storage.driver(), volumes);
   }
 
   private static VolumeSpec singleReplica(VolumeSpec volume) {

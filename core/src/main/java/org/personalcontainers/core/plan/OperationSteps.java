@@ -100,6 +100,10 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
     return operation.approved();
   }
 
+  public void advance(OperationTask.DataTask.Phase phase) {
+    add(new WriteLedger(new LedgerEntry.OperationAdvanced(operation.id(), phase)));
+  }
+
   public void succeed(String message) {
     finish(Operation.State.SUCCEEDED, message);
   }

@@ -109,6 +109,7 @@ public final class PlanBuilder {
   private Optional<Reason> blocker(Step step) {
     return unreachable(step)
         .or(() -> new StorageTlsPrerequisites(input).findBlocker(step))
+        .or(() -> new BrickFenceCheck(input).findBlocker(step))
         .or(() -> notApproved(step))
         .or(() -> secondDisruption(step))
         .or(() -> disruptingJob(step))

@@ -29,8 +29,11 @@ public record PlanSubject(Kind kind, String name) {
     VOLUME("volume"),
     MOUNT("mount of volume"),
     DIRECTORY_TREE("directory tree of volume"),
+    BLOCK_VOLUME("volume"),
+    FENCE("storage fence"),
     STACK("stack"),
     INTERNAL_INGRESS("internal ingress"),
+    FLOATING_ADDRESS("floating address"),
     CERTIFICATES("certificates"),
     OPERATION("operation");
 

@@ -15,6 +15,7 @@ import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.IpAddress;
@@ -87,12 +88,26 @@ public final class PlanningInput {
     this.spec = spec;
     this.observations = SortedCopies.copy(observations);
     this.ledger = ledger;
-    this.stacks = SortedCopies.copy(stacks);
+    this.stacks = withStopped(stacks, ledger);
     this.certificates = certificates;
     this.raftMembers = SortedCopies.copy(raftMembers);
     this.statuses = statuses(this.observations, ledger);
     this.views = new TrustedReporters(spec, statuses, this.raftMembers).filter(viewsOfOwnSwarm());
     this.swarm = newestView();
+  }
+
+  /** The stored state is unchanged, so the stack starts again however the operation ends. */
+  private static SortedMap<StackName, DesiredStack> withStopped(
+      SortedMap<StackName, DesiredStack> stacks, Ledger ledger) {
+    SortedMap<StackName, DesiredStack> result = SortedCopies.copy(stacks);
+    for (Operation operation : ledger.operations().running()) {
+      StackName name = operation.task().stoppedStack().orElse(null);
+      if (name != null && stacks.get(name) instanceof DesiredStack.Running run) {
+        DesiredStack stopped = new DesiredStack.Stopped(run.content(), run.settings());
+        result = SortedCopies.with(result, name, stopped);
+      }
+    }
+    return result;
   }
 
   private static SortedMap<NodeName, NodeStatus> statuses(
@@ -177,7 +192,7 @@ public final class PlanningInput {
     return ledger;
   }
 
-  /** Returns the desired state of each stack. */
+  /** Returns the desired state of each stack. A stack is stopped while its data is copied. */
   public SortedMap<StackName, DesiredStack> stacks() {
     return stacks;
   }
@@ -206,6 +221,32 @@ public final class PlanningInput {
     return status(node)
         .flatMap(status -> status.host().ifKnown())
         .map(HostStatus::storageTlsOrNone);
+  }
+
+  /** Returns empty if keepalived is not configured on the node, or if that is unknown. */
+  public Optional<HostStatus.Vip> vip(NodeName node) {
+    return status(node).flatMap(status -> status.host().ifKnown()).flatMap(HostStatus::vip);
+  }
+
+  /** Returns the reachable nodes that have the floating address of the spec. */
+  public List<NodeName> vipHolders() {
+    return statuses.keySet().stream()
+        .filter(
+            node ->
+                vip(node)
+                    .filter(
+                        it ->
+                            it.held()
+                                && spec.ingress().vip().equals(Optional.of(it.config().address())))
+                    .isPresent())
+        .toList();
+  }
+
+  /** Returns whether a node of the cluster may be what answers at the address. */
+  public boolean mayHoldVip(IpAddress address) {
+    return statuses.keySet().stream()
+        .flatMap(node -> vip(node).stream())
+        .anyMatch(it -> it.config().address().equals(address));
   }
 
   public Optional<SwarmView> swarm() {

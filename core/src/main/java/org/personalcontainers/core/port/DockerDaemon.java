@@ -124,4 +124,7 @@ public interface DockerDaemon {
 
   /** Removes the constraint that {@link #pinToLocalData} added to a service. No task restarts. */
   DaemonResult unpin(StackName stack, ServiceName service);
+
+  /** Like {@code docker service update --force}. Outdated if the service has another version. */
+  DaemonResult replaceTasks(StackName stack, ServiceName service, long version);
 }

@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -33,6 +35,8 @@ public interface HostSystem {
 
   Fact<MachineStatus> machine();
 
+  BlockDevices blocks();
+
   Fact<SortedMap<HostPath, MountStatus>> mounts();
 
   /**
@@ -46,7 +50,7 @@ public interface HostSystem {
   List<JobReport> jobs();
 
   /** Starts a background job, unless it is running or has a result. */
-  DaemonResult startJob(JobId id, BackgroundJob job);
+  DaemonResult startJob(JobId id, BackgroundJob job, Optional<RepositoryAccess> repository);
 
   /** Stops a background job and removes its result. */
   DaemonResult removeJob(JobId id);
@@ -97,6 +101,12 @@ public interface HostSystem {
    * empty configuration closes it.
    */
   DaemonResult configureInternalIngress(Optional<InternalIngress> config);
+
+  /**
+   * Runs keepalived, also after a reboot, or stops it. Rejected if the address is not in the node's
+   * LAN, or if it is new and in use.
+   */
+  DaemonResult configureVip(Optional<FloatingAddress> config, boolean isNew);
 
   /**
    * Sets the GID of the docker group. Rejected if the group does not exist or another group has

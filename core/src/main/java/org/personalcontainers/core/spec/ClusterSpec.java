@@ -20,6 +20,7 @@ public record ClusterSpec(
     FailoverSpec failover,
     IngressSpec ingress,
     Optional<AlertsSpec> alerts,
+    Optional<BackupSpec> backup,
     SortedMap<StackName, StackSpec> stacks) {
   public ClusterSpec {
     nodes = SortedCopies.copy(nodes);
@@ -41,6 +42,7 @@ public record ClusterSpec(
             new StorageSpec(StorageSpec.Driver.LOCAL, new TreeMap<>()),
             FailoverSpec.DEFAULT,
             IngressSpec.DEFAULT,
+            Optional.empty(),
             Optional.empty(),
             new TreeMap<>())
         .toBuilder();
@@ -78,6 +80,11 @@ public record ClusterSpec(
     return alerts.map(AlertsSpec::secrets).orElse(List.of());
   }
 
+  /** Returns whether this is a restored cluster that must not interfere with its original. */
+  public boolean isPaused() {
+    return backup.filter(BackupSpec::paused).isPresent();
+  }
+
   public Builder toBuilder() {
     return new Builder(this);
   }
@@ -93,6 +100,7 @@ public record ClusterSpec(
     private FailoverSpec failover;
     private IngressSpec ingress;
     private Optional<AlertsSpec> alerts;
+    private Optional<BackupSpec> backup;
     private SortedMap<StackName, StackSpec> stacks;
 
     private Builder(ClusterSpec from) {
@@ -105,6 +113,7 @@ public record ClusterSpec(
       failover = from.failover;
       ingress = from.ingress;
       alerts = from.alerts;
+      backup = from.backup;
       stacks = from.stacks;
     }
 
@@ -148,6 +157,11 @@ public record ClusterSpec(
       return this;
     }
 
+    public Builder backup(Optional<BackupSpec> value) {
+      backup = value;
+      return this;
+    }
+
     public Builder stacks(SortedMap<StackName, StackSpec> value) {
       stacks = value;
       return this;
@@ -155,7 +169,8 @@ public record ClusterSpec(
 
     public ClusterSpec build() {
       return new ClusterSpec(
-          cluster, nodes, managers, networks, firewall, storage, failover, ingress, alerts, stacks);
+          cluster, nodes, managers, networks, firewall, storage, failover, ingress, alerts, backup,
+          stacks);
     }
   }
 }

@@ -12,6 +12,7 @@ import java.util.SortedSet;
  * @param dns empty if no DNS zones or wildcards are configured
  * @param internal empty if there is no entry point for private services
  * @param ui the entry point that serves the web UI and the API
+ * @param vip the floating address
  */
 public record IngressSpec(
     Optional<DomainName> domain,
@@ -22,7 +23,8 @@ public record IngressSpec(
     Optional<CaCertificate> ca,
     Optional<DnsSpec> dns,
     Optional<InternalIngress> internal,
-    @StoredDefault("\"off\"") Ui ui) {
+    @StoredDefault("\"off\"") Ui ui,
+    Optional<IpAddress> vip) {
 
   /** The settings of a cluster.yml without an ingress section. */
   public static final IngressSpec DEFAULT =
@@ -35,7 +37,8 @@ public record IngressSpec(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Ui.OFF);
+          Ui.OFF,
+          Optional.empty());
 
   /** The prefix that {@link #domain} gets in the host name of the web UI. */
   public static final String UI_PREFIX = "cluster.";
@@ -136,6 +139,7 @@ public record IngressSpec(
     private Optional<DnsSpec> dns;
     private Optional<InternalIngress> internal;
     private Ui ui;
+    private Optional<IpAddress> vip;
 
     private Builder(IngressSpec from) {
       domain = from.domain;
@@ -147,6 +151,7 @@ public record IngressSpec(
       dns = from.dns;
       internal = from.internal;
       ui = from.ui;
+      vip = from.vip;
     }
 
     public Builder domain(Optional<DomainName> value) {
@@ -194,8 +199,13 @@ public record IngressSpec(
       return this;
     }
 
+    public Builder vip(Optional<IpAddress> value) {
+      vip = value;
+      return this;
+    }
+
     public IngressSpec build() {
-      return new IngressSpec(domain, email, nodes, acme, challenge, ca, dns, internal, ui);
+      return new IngressSpec(domain, email, nodes, acme, challenge, ca, dns, internal, ui, vip);
     }
   }
 }

@@ -41,7 +41,7 @@ public record IpAddress(String value) implements StringValue<IpAddress> {
     }
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     return InetAddress.ofLiteral(value).getAddress();
   }
 

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -28,6 +29,7 @@ import org.personalcontainers.core.spec.Subnet;
  * @param macvlanRoutes the destinations of the routes to macvlan containers; empty if the agent
  *     does not report them
  * @param storageTls empty if TLS was never set up for Gluster
+ * @param vip empty if keepalived is not configured
  */
 public record HostStatus(
     SortedMap<NodeName, IpAddress> hosts,
@@ -38,7 +40,8 @@ public record HostStatus(
     Optional<ContentHash> certificates,
     Optional<InternalIngressStatus> internalIngress,
     Optional<SortedSet<Subnet>> macvlanRoutes,
-    Optional<StorageTlsStatus> storageTls) {
+    Optional<StorageTlsStatus> storageTls,
+    Optional<Vip> vip) {
   public HostStatus {
     hosts = SortedCopies.copy(hosts);
     firewall = firewall.map(SortedCopies::copy);
@@ -55,6 +58,9 @@ public record HostStatus(
   public Fact<Optional<HostPath>> missingDisk(HostPath path) {
     return unmounted.map(mountPoints -> mountPoints.stream().filter(path::isWithin).findFirst());
   }
+
+  /** The configuration of keepalived, and whether the node has the floating address now. */
+  public record Vip(FloatingAddress config, boolean running, boolean held) {}
 
   /** The state of the glusterd systemd unit. */
   public enum GlusterdUnit {
@@ -79,6 +85,7 @@ public record HostStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -98,6 +105,7 @@ public record HostStatus(
     private Optional<InternalIngressStatus> internalIngress;
     private Optional<SortedSet<Subnet>> macvlanRoutes;
     private StorageTlsStatus storageTls;
+    private Optional<Vip> vip;
 
     private Builder(HostStatus from) {
       hosts = from.hosts;
@@ -109,6 +117,7 @@ public record HostStatus(
       internalIngress = from.internalIngress;
       macvlanRoutes = from.macvlanRoutes;
       storageTls = from.storageTlsOrNone();
+      vip = from.vip;
     }
 
     public Builder hosts(SortedMap<NodeName, IpAddress> value) {
@@ -156,6 +165,11 @@ public record HostStatus(
       return this;
     }
 
+    public Builder vip(Optional<Vip> value) {
+      vip = value;
+      return this;
+    }
+
     public HostStatus build() {
       return new HostStatus(
           hosts,
@@ -166,7 +180,8 @@ public record HostStatus(
           certificates,
           internalIngress,
           macvlanRoutes,
-          Optional.of(storageTls));
+          Optional.of(storageTls),
+          vip);
     }
   }
 }

@@ -20,6 +20,7 @@ import org.personalcontainers.core.spec.VolumeName;
  *     if there are none
  * @param backgroundJobs empty if there are none
  * @param timedOut true if a fact is unknown because its query took too long; otherwise empty
+ * @param blocks empty if the block volumes are unknown
  */
 public record NodeStatus(
     NodeName node,
@@ -35,7 +36,8 @@ public record NodeStatus(
     Optional<String> engineVersion,
     Optional<List<String>> unhealthyContainers,
     Optional<List<JobReport>> backgroundJobs,
-    Optional<Boolean> timedOut) {
+    Optional<Boolean> timedOut,
+    Optional<BlockStatus> blocks) {
   public NodeStatus {
     backgroundJobs = backgroundJobs.filter(jobs -> !jobs.isEmpty()).map(List::copyOf);
     timedOut = timedOut.filter(value -> value);
@@ -106,6 +108,7 @@ public record NodeStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -130,6 +133,7 @@ public record NodeStatus(
     private Optional<List<String>> unhealthyContainers;
     private Optional<List<JobReport>> backgroundJobs;
     private Optional<Boolean> timedOut;
+    private Optional<BlockStatus> blocks;
 
     private Builder(NodeStatus from) {
       node = from.node;
@@ -146,6 +150,7 @@ public record NodeStatus(
       unhealthyContainers = from.unhealthyContainers;
       backgroundJobs = from.backgroundJobs;
       timedOut = from.timedOut;
+      blocks = from.blocks;
     }
 
     public Builder host(Fact<HostStatus> value) {
@@ -213,6 +218,11 @@ public record NodeStatus(
       return this;
     }
 
+    public Builder blocks(Optional<BlockStatus> value) {
+      blocks = value;
+      return this;
+    }
+
     public NodeStatus build() {
       return new NodeStatus(
           node,
@@ -228,7 +238,8 @@ public record NodeStatus(
           engineVersion,
           unhealthyContainers,
           backgroundJobs,
-          timedOut);
+          timedOut,
+          blocks);
     }
   }
 }

@@ -25,6 +25,7 @@ import org.personalcontainers.core.spec.HostPath;
  * @param pinnedTo its bind mounts, if it is pinned to a node because one of them is in a local
  *     volume
  * @param ingressNames the host names and Traefik names in its labels, if another tool deployed it
+ * @param placement reported only while a node is paused or drained
  */
 public record ServiceStatus(
     String image,
@@ -39,7 +40,23 @@ public record ServiceStatus(
     Optional<Instant> updateStart,
     Optional<Exit> lastExit,
     Optional<List<HostPath>> pinnedTo,
-    Optional<SortedSet<String>> ingressNames) {
+    Optional<SortedSet<String>> ingressNames,
+    Optional<Placement> placement) {
+
+  /**
+   * Where the tasks run.
+   *
+   * @param nodes the nodes with a running task, including tasks that are stopping
+   * @param assigned the nodes with a task that swarm is not stopping
+   * @param replaceable whether a rolling update keeps the service available, and needs nothing from
+   *     a node but the constraints
+   */
+  public record Placement(
+      SortedSet<SwarmNodeId> nodes,
+      SortedSet<SwarmNodeId> assigned,
+      boolean replaceable,
+      List<String> constraints) {}
+
   /**
    * The exit of a container.
    *
@@ -111,6 +128,7 @@ public record ServiceStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -134,6 +152,7 @@ public record ServiceStatus(
     private Optional<Exit> lastExit;
     private Optional<List<HostPath>> pinnedTo;
     private final Optional<SortedSet<String>> ingressNames;
+    private Optional<Placement> placement;
 
     private Builder(ServiceStatus from) {
       image = from.image;
@@ -149,6 +168,7 @@ public record ServiceStatus(
       lastExit = from.lastExit;
       pinnedTo = from.pinnedTo;
       ingressNames = from.ingressNames;
+      placement = from.placement;
     }
 
     public Builder image(String value) {
@@ -211,6 +231,11 @@ public record ServiceStatus(
       return this;
     }
 
+    public Builder placement(Optional<Placement> value) {
+      placement = value;
+      return this;
+    }
+
     public ServiceStatus build() {
       return new ServiceStatus(
           image,
@@ -225,7 +250,8 @@ public record ServiceStatus(
           updateStart,
           lastExit,
           pinnedTo,
-          ingressNames);
+          ingressNames,
+          placement);
     }
   }
 }

@@ -10,6 +10,7 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -220,6 +221,32 @@ public sealed interface HostStep extends NodeStep {
     @Override
     public void predict(PredictedState state) {
       state.updateHost(node, host -> host.internalIngress(config.map(InternalIngressStatus::idle)));
+    }
+  }
+
+  /**
+   * Runs keepalived, or stops it if the configuration is empty.
+   *
+   * @param isNew whether no node has this address yet, so that nothing may answer at it
+   */
+  record ConfigureVip(NodeName node, Optional<FloatingAddress> config, boolean isNew)
+      implements HostStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.INGRESS, "vip"));
+    }
+
+    @Override
+    public String action() {
+      return config
+          .map(it -> "run keepalived for the floating address " + it.address())
+          .orElse("release the floating address");
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateHost(
+          node, host -> host.vip(config.map(it -> new HostStatus.Vip(it, true, false))));
     }
   }
 

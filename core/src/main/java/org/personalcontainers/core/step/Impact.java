@@ -27,9 +27,13 @@ public enum Impact {
       case BackgroundJob.LookUpFiles _, BackgroundJob.AwaitHeal _ -> SAFE;
       case BackgroundJob.ChecksumBrick _, BackgroundJob.MeasureSpace _ -> SAFE;
       case BackgroundJob.SaveVersions _, BackgroundJob.SetMountServers _ -> SAFE;
+      case BackgroundJob.MeasureData _, BackgroundJob.AwaitUnused _ -> SAFE;
+      case BackgroundJob.CopyFiles _ -> SAFE;
+      // A restore only has its approval checked, because it must also run during a disruption.
+      case BackgroundJob.Backup _ -> SAFE;
       case BackgroundJob.RestartGlusterd _ -> DISRUPTIVE;
       case BackgroundJob.UnmountVolume _, BackgroundJob.DeleteBrick _ -> DESTRUCTIVE;
-      case BackgroundJob.OverwriteVersions _ -> DESTRUCTIVE;
+      case BackgroundJob.OverwriteVersions _, BackgroundJob.DeleteFiles _ -> DESTRUCTIVE;
     };
   }
 

@@ -3,7 +3,7 @@ package org.personalcontainers.core.step;
 import org.personalcontainers.core.spec.NodeName;
 
 /** A step that a node's agent executes. */
-public sealed interface NodeStep extends Step permits HostStep, SwarmStep, StorageStep {
+public sealed interface NodeStep extends Step permits HostStep, SwarmStep, StorageStep, BlockStep {
   /** Returns the node that executes this step. */
   NodeName node();
 

@@ -42,6 +42,10 @@ public record StepLock(Kind kind, String subject) {
     /** The certificate bundle or the internal entry point of an ingress node. */
     INGRESS(Scope.NODE),
     MOUNT(Scope.NODE),
+    BLOCK_VOLUME(Scope.NODE),
+    /** The free space of the block store. */
+    BLOCK_SPACE(Scope.CLUSTER),
+    FENCE(Scope.NODE),
     /** One background job. */
     JOB(Scope.NODE),
     /** An entry in the ledger. */

@@ -430,6 +430,41 @@ public sealed interface SwarmStep extends NodeStep {
     }
   }
 
+  /** Replaces a service's tasks with a rolling update, if the service still has this version. */
+  record ReplaceTasks(
+      NodeName node, SwarmId swarm, StackName stack, ServiceName service, long version)
+      implements SwarmStep {
+    @Override
+    public Set<StepLock> locks() {
+      return Set.of(StepLock.on(StepLock.Kind.STACK, stack));
+    }
+
+    @Override
+    public String action() {
+      return "move the tasks of service " + stack + "_" + service;
+    }
+
+    @Override
+    public void predict(PredictedState state) {
+      state.updateSwarm(this::moved);
+    }
+
+    private SwarmStatus moved(SwarmStatus current) {
+      return current
+          .stacks()
+          .ifKnown()
+          .map(all -> all.get(stack))
+          .map(
+              found -> {
+                SortedMap<ServiceName, ServiceStatus> services = new TreeMap<>(found.services());
+                services.computeIfPresent(
+                    service, (_, it) -> it.toBuilder().placement(Optional.empty()).build());
+                return current.withStack(stack, new StackStatus(services));
+              })
+          .orElse(current);
+    }
+  }
+
   /** Lets a service that was pinned to its local files run on any node. Its tasks keep running. */
   record UnpinService(NodeName node, SwarmId swarm, StackName stack, ServiceName service)
       implements SwarmStep {

@@ -36,8 +36,8 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.OperationStarted(var task) ->
           task.needsApproval() ? Impact.DESTRUCTIVE : Impact.SAFE;
       case LedgerEntry.OperationApproved approved -> Impact.DESTRUCTIVE;
-      case LedgerEntry.VolumeDeleted deleted -> Impact.SAFE;
-      case LedgerEntry.OperationFinished finished -> Impact.SAFE;
+      case LedgerEntry.VolumeDeleted _, LedgerEntry.JobFinished _ -> Impact.SAFE;
+      case LedgerEntry.OperationFinished _, LedgerEntry.OperationAdvanced _ -> Impact.SAFE;
       case LedgerEntry.NodeReplaced replaced -> Impact.DISRUPTIVE;
       case LedgerEntry.SwarmMoved _,
           LedgerEntry.SwarmAbandoned _,
@@ -57,7 +57,8 @@ public record WriteLedger(LedgerEntry entry) implements Step {
           LedgerEntry.DirectoryCreated _,
           LedgerEntry.DirectoryConverted _,
           LedgerEntry.BrickReplacementPending _,
-          LedgerEntry.BrickReplaced _ ->
+          LedgerEntry.BrickReplaced _,
+          LedgerEntry.BlockEntry _ ->
           Impact.SAFE;
       case LedgerEntry.BrickSetEntry _, LedgerEntry.PeerDetached _ -> Impact.SAFE;
     };
@@ -84,9 +85,12 @@ public record WriteLedger(LedgerEntry entry) implements Step {
 
   private String describeEntry() {
     return switch (entry) {
+      case LedgerEntry.BlockEntry change -> change.description();
       case LedgerEntry.OperationStarted(var task) -> "a new operation: " + task.description();
       case LedgerEntry.OperationApproved(var id, var consequence) ->
           "that operation " + id + " may " + consequence;
+      case LedgerEntry.OperationAdvanced(var id, _) -> "the next phase of operation " + id;
+      case LedgerEntry.JobFinished(var job, _) -> "the result of job " + job;
       case LedgerEntry.VolumeDeleted(var volume) -> "that volume " + volume + " was deleted";
       case LedgerEntry.OperationFinished(var id, var state, var message) ->
           "operation " + id + " as " + state.name().toLowerCase(Locale.ROOT);
@@ -168,8 +172,11 @@ public record WriteLedger(LedgerEntry entry) implements Step {
 
   /** Returns the lock subject. A volume replaces only one brick at a time. */
   private Object subject() {
-    return entry instanceof LedgerEntry.BrickReplacementPending(var volume, var replacement)
-        ? "brick replacement in " + volume
-        : entry;
+    return switch (entry) {
+      case LedgerEntry.BrickReplacementPending pending ->
+          "brick replacement in " + pending.volume();
+      case LedgerEntry.BlockEntry change -> change.subject();
+      default -> entry;
+    };
   }
 }

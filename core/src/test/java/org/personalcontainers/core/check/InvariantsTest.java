@@ -15,6 +15,7 @@ class InvariantsTest {
   static Stream<InvariantSample> samples() {
     return Stream.of(
             PlanSamples.all(),
+            BlockSamples.all(),
             BrickSamples.all(),
             BrickSetSamples.all(),
             SwarmSamples.all(),

@@ -164,6 +164,7 @@ final class OpenApiGenerator {
     Map<String, Object> content =
         switch (endpoint.content()) {
           case JSON, LARGE_JSON -> json(type);
+          case BYTES -> object("application/octet-stream", object("schema", STRING));
           // OpenAPI 3.1 cannot describe the items of a stream.
           case EVENT_STREAM ->
               object(

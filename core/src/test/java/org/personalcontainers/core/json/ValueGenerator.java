@@ -24,16 +24,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.operation.BackupId;
+import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.AlertUrl;
 import org.personalcontainers.core.spec.CaCertificate;
+import org.personalcontainers.core.spec.CronSchedule;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.RepositoryUrl;
 import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.spec.TimeZoneName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.Gfid;
 import org.personalcontainers.core.status.VolumeFilePath;
@@ -44,17 +49,21 @@ import org.personalcontainers.core.status.VolumeFilePath;
  */
 final class ValueGenerator {
   private static final Map<Class<?>, List<String>> TEXTS =
-      Map.of(
-          NodeName.class, List.of("pi1", "pi2", "pi3"),
-          IpAddress.class, List.of("192.168.1.11", "192.168.1.12", "fd00::11"),
-          InterfaceName.class, List.of("eth0", "eth0.20"),
-          HostPath.class, List.of("/opt/docker", "/gluster/volumes/docker"),
-          DomainName.class, List.of("example.org"),
-          CertificateDomain.class, List.of("blog.example.org", "*.example.org"),
-          EmailAddress.class, List.of("me@example.org"),
-          AlertUrl.class, List.of("https://example.org/abc", "secret:url"),
-          CaCertificate.class, List.of(resource("/ca.pem")),
-          ContentHash.class, List.of("0".repeat(64), "1".repeat(64)));
+      Map.ofEntries(
+          Map.entry(NodeName.class, List.of("pi1", "pi2", "pi3")),
+          Map.entry(IpAddress.class, List.of("192.168.1.11", "192.168.1.12", "fd00::11")),
+          Map.entry(InterfaceName.class, List.of("eth0", "eth0.20")),
+          Map.entry(HostPath.class, List.of("/opt/docker", "/gluster/volumes/docker")),
+          Map.entry(DomainName.class, List.of("example.org")),
+          Map.entry(CertificateDomain.class, List.of("blog.example.org", "*.example.org")),
+          Map.entry(EmailAddress.class, List.of("me@example.org")),
+          Map.entry(AlertUrl.class, List.of("https://example.org/abc", "secret:url")),
+          Map.entry(CaCertificate.class, List.of(resource("/ca.pem"))),
+          Map.entry(ContentHash.class, List.of("0".repeat(64), "1".repeat(64))),
+          Map.entry(RepositoryUrl.class, List.of("/mnt/backups", "s3:s3.example.org/home")),
+          Map.entry(TimeZoneName.class, List.of("UTC", "Europe/Berlin")),
+          Map.entry(CronSchedule.class, List.of("0 3 * * *", "never")),
+          Map.entry(BackupId.class, List.of("4f2a91c7")));
 
   /** Valid for all other names and IDs. */
   private static final List<String> NAMES = List.of("a1", "b2", "c3");
@@ -133,7 +142,7 @@ final class ValueGenerator {
   private Object ofClass(Class<?> type) {
     if (type == String.class) {
       return text(freeTexts);
-    } else if (type == long.class) {
+    } else if (type == long.class || type == Long.class) {
       return random.nextInt(8) == 0 ? random.nextLong() : (long) random.nextInt(1000);
     } else if (type == int.class || type == Integer.class) {
       return 1 + random.nextInt(9);
@@ -149,6 +158,8 @@ final class ValueGenerator {
       return new Gfid("48c6da7a-3706-4364-95f5-31c6c24869a2");
     } else if (type == VolumeFilePath.class) {
       return new VolumeFilePath("/config/caf\\xe9.yml");
+    } else if (type == DataLocation.Shared.class) {
+      return new DataLocation.Shared(new HostPath("/opt/docker"), new HostPath("/opt/docker/wiki"));
     } else if (type == Subnet.class) {
       return Subnet.parse(text(List.of("192.168.1.0/24", "192.168.1.208/28", "fd00::/8")));
     }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.personalcontainers.lab.real.LabException;
@@ -21,13 +22,15 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Measure how long a task takes to restart elsewhere after its node loses power, for a worker",
-      "and for the swarm leader, with the pcctl defaults and with the swarm defaults."
+      "and for the swarm leader, with the pcctl defaults and with the swarm defaults. Then measure how",
+      "long PostgreSQL on a block volume does not commit after a power cut and during a drain."
     },
     footer = {
       "",
       "Examples:",
       "  ./pcctl lab bench failover",
-      "  ./pcctl lab bench failover --rounds 9"
+      "  ./pcctl lab bench failover --rounds 9",
+      "  ./pcctl lab bench failover --database-only --rounds 1"
     })
 public final class FailoverBench implements Callable<Integer> {
   private static final int MIN_ROUNDS = 5;
@@ -35,15 +38,30 @@ public final class FailoverBench implements Callable<Integer> {
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Number of rounds, at least 5 (default: ${DEFAULT-VALUE}; five minutes each).")
+      description = "Number of rounds, at least 5 for tasks (default: ${DEFAULT-VALUE}).")
   private int rounds = MIN_ROUNDS;
+
+  @Option(names = "--database-only", description = "Skip the measurement of plain tasks.")
+  private boolean databaseOnly;
 
   @Override
   public Integer call() {
-    if (rounds < MIN_ROUNDS) {
+    int minimum = databaseOnly ? 1 : MIN_ROUNDS;
+    if (rounds < minimum) {
       throw new LabException.InvalidRequestException(
-          "invalid value " + rounds + " for --rounds: must be at least 5");
+          "invalid value " + rounds + " for --rounds: must be at least " + minimum);
     }
+    if (!databaseOnly) {
+      measureTasks();
+    }
+    BenchCluster.measure(
+        Optional.empty(),
+        FailoverBench::log,
+        lab -> log(DatabaseFailoverBench.measure(lab, rounds, FailoverBench::log)));
+    return 0;
+  }
+
+  private void measureTasks() {
     Map<FailoverScenario, List<Double>> durations = new LinkedHashMap<>();
     LabName name = new LabName("bench-" + ProcessHandle.current().pid());
     try (RealLab lab = RealLab.of(LabHome.fromEnvironment(), name, FailoverBench::log)) {
@@ -58,7 +76,6 @@ public final class FailoverBench implements Callable<Integer> {
     for (FailoverScenario.Victim victim : FailoverScenario.Victim.values()) {
       log(report(victim, durations));
     }
-    return 0;
   }
 
   /** Interleaves the four scenarios, so that load on the host affects all of them equally. */

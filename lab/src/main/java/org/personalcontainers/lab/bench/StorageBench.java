@@ -16,13 +16,15 @@ import org.personalcontainers.lab.real.RealNode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Compares file operations on the local disk, with Gluster's defaults, and with our options. */
+/** Compares the local disk, Gluster volumes with several sets of options, and a block volume. */
 @Command(
     name = "storage",
     mixinStandardHelpOptions = true,
     description = {
       "Measure small files, synced writes and a large file on the local disk, on a replicated",
-      "volume with Gluster's defaults, and on one with the cluster's options, with and without TLS."
+      "volume with Gluster's defaults, and on one with the cluster's options, with and without TLS.",
+      "Compare a block volume with them, also with SQLite and pgbench, and measure its heal, for",
+      "which the third node loses power."
     },
     footer = {
       "",
@@ -34,12 +36,15 @@ public final class StorageBench implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final String ARCHIVE = "/root/bench.tar";
   private static final String BRICKS = "/gluster/bench";
+  private static final String LOCAL = "Local disk";
+  private static final String SHARED = "Our options";
+  private static final String BLOCK = "Block volume";
   private static final int FILES_PER_DIRECTORY = 20;
 
   /** Each script runs in the order of this list, in the same directory. */
   private static final List<Workload> WORKLOADS =
       List.of(
-          new Workload("untar", "tar -xf " + ARCHIVE),
+          new Workload("untar", "tar -xf " + ARCHIVE + "; sync -f ."),
           new Workload("stat", "find . -type f -exec stat {} + > /dev/null"),
           new Workload("read", "find . -type f -exec cat {} + > /dev/null"),
           new Workload("200 syncs", "dd if=/dev/zero of=log bs=4k count=200 oflag=dsync"),
@@ -85,11 +90,19 @@ public final class StorageBench implements Callable<Integer> {
 
   private void measure(RealLab lab) {
     List<RealNode> nodes = lab.nodes().subList(0, 3);
+    BlockVolumeBench blocks = new BlockVolumeBench(lab, nodes.getFirst());
+    compare(nodes, blocks);
+    log(blocks.measureHeal(nodes.getLast()));
+    blocks.removeStack();
+  }
+
+  private void compare(List<RealNode> nodes, BlockVolumeBench blocks) {
     RealNode client = nodes.getFirst();
     createArchive(client);
     nodes.forEach(node -> node.output("mkdir", "-p", BRICKS + "/local"));
     Map<String, String> directories = new LinkedHashMap<>();
-    directories.put("Local disk", BRICKS + "/local");
+    directories.put(LOCAL, BRICKS + "/local");
+    directories.put(BLOCK, blocks.createVolume());
     try {
       variants(client)
           .forEach(
@@ -97,6 +110,8 @@ public final class StorageBench implements Callable<Integer> {
                   directories.put(
                       title, createVolume(nodes, "bench" + directories.size(), options)));
       print(run(client, directories));
+      directories.keySet().retainAll(List.of(LOCAL, BLOCK, SHARED));
+      log(blocks.measureDatabases(directories, rounds));
     } finally {
       client.runWithin(
           TIMEOUT,
@@ -121,7 +136,7 @@ public final class StorageBench implements Callable<Integer> {
             .toList();
     Map<String, List<String>> variants = new LinkedHashMap<>();
     variants.put("Gluster's defaults", List.of());
-    variants.put("Our options", ours);
+    variants.put(SHARED, ours);
     variants.put(
         "Our options without TLS",
         ours.stream().filter(option -> !option.contains(".ssl")).toList());
@@ -217,6 +232,18 @@ public final class StorageBench implements Callable<Integer> {
           log(row + "  " + title);
         });
     log("Target for small files: twice as fast as Gluster's defaults.");
+    log(
+        String.format(
+            Locale.ROOT,
+            "Unpacking on the block volume is %.1f times as fast as on the shared volume (budget: at"
+                + " least 30), and takes %.1f times as long as on the local disk (budget: at most 8).",
+            unpacking(results, SHARED).ratiosTo(unpacking(results, BLOCK)).median(),
+            unpacking(results, BLOCK).ratiosTo(unpacking(results, LOCAL)).median()));
+  }
+
+  private static Timings unpacking(Map<String, List<List<Double>>> results, String title) {
+    return new Timings(
+        title, results.getOrDefault(title, List.of()).stream().map(List::getFirst).toList());
   }
 
   private static void log(String message) {

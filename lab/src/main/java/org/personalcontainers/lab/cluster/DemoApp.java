@@ -11,6 +11,8 @@ import java.util.Objects;
 import org.personalcontainers.core.api.StackPasswordList;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
@@ -27,11 +29,14 @@ public final class DemoApp {
   private static final String COMPOSE_FILE = STACK + ".yml";
   private static final String DOMAIN = "miniflux.lab.test";
   private static final List<String> IMAGES = List.of("traefik", "miniflux/miniflux", "postgres");
+  private static final BlockVolumeName VOLUME = new BlockVolumeName(STACK + "_data");
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
+  private final RealLab lab;
   private final List<RealNode> nodes;
 
   public DemoApp(RealLab lab) {
+    this.lab = lab;
     this.nodes = lab.nodes().stream().filter(node -> node.kind() == NodeKind.NODE).toList();
   }
 
@@ -41,18 +46,32 @@ public final class DemoApp {
     List<Path> images = IMAGES.stream().map(store::archive).toList();
     progress.report("Loading the Traefik, Miniflux and PostgreSQL images into the nodes.");
     nodes.forEach(node -> images.forEach(node::load));
+    // The images must survive the power cut that the instructions suggest.
+    nodes.forEach(node -> node.output("sync", "-f", "/"));
     RealNode first = nodes.getFirst();
     String file = "/root/" + COMPOSE_FILE;
     first.output("sh", "-c", "printf %s \"$1\" > " + file, "sh", composeFile());
     run(progress, "pcctl stack deploy core");
     run(progress, "pcctl stack deploy " + file + " --set DOMAIN=" + DOMAIN + " --yes");
-    String login = curlCommand(adminPassword());
+    String login = curlCommand(first, adminPassword());
     Await.until(TIMEOUT, "Miniflux to accept the login", () -> first.run("sh", "-c", login).ok());
   }
 
-  /** Explains how to open the app from the machine that runs the lab. */
-  public String instructions() {
+  /**
+   * Explains how to open the app from the machine that runs the lab, and how to make its database
+   * fail over. The address is that of a node without the database.
+   *
+   * @param labFlag the option that selects this lab, with a leading space, or an empty string
+   */
+  public String instructions(String labFlag) {
     String password = adminPassword();
+    List<NodeName> holders =
+        new BlockStoreProbe(lab).mountedOn(VOLUME).stream().map(RealNode::name).toList();
+    RealNode entry =
+        nodes.stream()
+            .filter(node -> !holders.contains(node.name()))
+            .findFirst()
+            .orElse(nodes.getFirst());
     return """
     To open Miniflux, add "%1$s %2$s" to /etc/hosts, and accept the self-signed certificate:
       URL:       https://%2$s/
@@ -61,13 +80,25 @@ public final class DemoApp {
     Or call its API:
       %4$s
     """
-        .formatted(nodes.getFirst().address(), DOMAIN, password, curlCommand(password));
+            .formatted(entry.address(), DOMAIN, password, curlCommand(entry, password))
+        + (holders.isEmpty() ? "" : failoverInstructions(holders.getFirst(), entry, labFlag));
+  }
+
+  private static String failoverInstructions(NodeName holder, RealNode other, String labFlag) {
+    return """
+
+    The database runs on %1$s. Cut its power, and Miniflux returns with its data in about a minute:
+      ./pcctl lab kill %1$s%3$s
+      ./pcctl lab exec %2$s%3$s -- pcctl volume ls
+      ./pcctl lab boot %1$s%3$s
+    """
+        .formatted(holder, other, labFlag);
   }
 
   /** Miniflux reads the user from the database, so the request tests both services. */
-  private String curlCommand(String password) {
+  private static String curlCommand(RealNode node, String password) {
     return "curl -fk -m 10 --noproxy '*' --resolve %1$s:443:%2$s -u admin:%3$s https://%1$s/v1/me"
-        .formatted(DOMAIN, nodes.getFirst().address(), password);
+        .formatted(DOMAIN, node.address(), password);
   }
 
   private String adminPassword() {

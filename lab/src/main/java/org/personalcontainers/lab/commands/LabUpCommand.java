@@ -141,7 +141,7 @@ public final class LabUpCommand implements Callable<Integer> {
   private void printNextSteps(RealLab lab) {
     String labFlag = lab.name().toString().equals("lab") ? "" : " --lab " + lab.name();
     if (demo) {
-      System.out.printf("%n%s", new DemoApp(lab).instructions());
+      System.out.printf("%n%s", new DemoApp(lab).instructions(labFlag));
     }
     System.out.printf("%nTry next:%n");
     if (bare) {

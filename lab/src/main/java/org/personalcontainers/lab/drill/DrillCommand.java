@@ -100,7 +100,8 @@ public final class DrillCommand implements Callable<Integer> {
   @Option(
       names = "--fault",
       paramLabel = "NAME",
-      description = "For the health drill: inject only this fault. Can be repeated.")
+      description =
+          "For the health and database-failover drills: inject only this fault. Can be repeated.")
   private List<String> faults = new ArrayList<>();
 
   @Option(
@@ -108,6 +109,11 @@ public final class DrillCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       description = "For the health drill: keep each fault this long after its finding appears.")
   private int holdSeconds;
+
+  @Option(
+      names = "--without-fence",
+      description = "For the database-failover drill: disable the fence, so that the drill fails.")
+  private boolean withoutFence;
 
   @Option(
       names = "--short",
@@ -118,7 +124,7 @@ public final class DrillCommand implements Callable<Integer> {
   public Integer call() {
     if (names.equals(List.of("ls"))) {
       allDrills()
-          .forEach(drill -> log(String.format("%-16s %s", drill.name(), drill.description())));
+          .forEach(drill -> log(String.format("%-17s %s", drill.name(), drill.description())));
       return 0;
     }
     List<Drill> selected = selectedDrills();
@@ -140,9 +146,18 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private Stream<Drill> allDrills() {
-    List<String> selected = faults.isEmpty() && shortRun ? HealthDrill.SHORT_RUN : faults;
+    List<String> selected =
+        faults.isEmpty() && shortRun ? HealthDrill.SHORT_RUN : faultsOf("health");
     Drill health = new HealthDrill(selected, Duration.ofSeconds(holdSeconds));
-    return Stream.of(DRILLS, LONG_DRILLS, List.of(health)).flatMap(List::stream);
+    Drill databases =
+        new DatabaseFailoverDrill(
+            faultsOf(DatabaseFailoverDrill.NAME).stream().map(DatabaseFault::named).toList(),
+            withoutFence);
+    return Stream.of(DRILLS, LONG_DRILLS, List.of(databases, health)).flatMap(List::stream);
+  }
+
+  private List<String> faultsOf(String drill) {
+    return names.contains(drill) ? faults : List.of();
   }
 
   private Drill drill(String name) {

@@ -3,7 +3,7 @@ package org.personalcontainers.lab.drill;
 import org.personalcontainers.lab.real.RealNode;
 
 /** Drops packets on a node, in an nftables table of its own. */
-final class PacketFilter {
+public final class PacketFilter {
   private static final String TABLE = "inet drill_drop";
 
   private PacketFilter() {}
@@ -17,6 +17,13 @@ final class PacketFilter {
     drop(node, "output", match);
   }
 
+  /** Cuts the node off from the managers and the swarm. It still reaches the bricks. */
+  public static void isolateControlPlane(RealNode node) {
+    String ports = "tcp dport { 2377, 7670-7673 }";
+    dropIncoming(node, "iif != lo " + ports);
+    dropOutgoing(node, "oif != lo " + ports);
+  }
+
   private static void drop(RealNode node, String hook, String match) {
     node.output(
         "nft",
@@ -26,8 +33,10 @@ final class PacketFilter {
 
   /** Removes the rules from all running nodes. */
   static void clear(DrillContext context) {
-    context.nodes().stream()
-        .filter(RealNode::isRunning)
-        .forEach(node -> node.run("nft", "delete table " + TABLE));
+    context.nodes().stream().filter(RealNode::isRunning).forEach(PacketFilter::clear);
+  }
+
+  public static void clear(RealNode node) {
+    node.run("nft", "delete table " + TABLE);
   }
 }

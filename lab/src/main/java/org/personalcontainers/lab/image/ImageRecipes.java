@@ -28,6 +28,10 @@ final class ImageRecipes {
           registry(),
           httpd(),
           postgres(),
+          sqlite(),
+          mariadb(),
+          restServer(),
+          s3Server(),
           miniflux(),
           verdaccio());
 
@@ -226,7 +230,7 @@ final class ImageRecipes {
             .workingDirectory(home));
   }
 
-  /** Only the programs and modules that a plain database and Miniflux need. */
+  /** Only the programs and modules that a plain database, Miniflux and the drills need. */
   private static ImageRecipe postgres() {
     String home = "/usr/lib/postgresql/17/";
     Stream<FileCopy> server =
@@ -234,12 +238,13 @@ final class ImageRecipes {
                 home + "bin/postgres",
                 home + "bin/initdb",
                 home + "lib/plpgsql.so",
+                home + "lib/amcheck.so",
                 home + "lib/hstore.so",
                 home + "lib/dict_snowball.so",
                 "/usr/share/postgresql/17")
             .map(path -> new FileCopy(path, path));
     Stream<FileCopy> clients =
-        Stream.of("psql", "pg_dump", "pg_isready")
+        Stream.of("psql", "pg_dump", "pg_dumpall", "pg_isready", "pgbench")
             .map(name -> new FileCopy(home + "bin/" + name, "/usr/local/bin/" + name));
     return new ImageRecipe(
         ImageName.of("postgres:17"),
@@ -254,6 +259,71 @@ final class ImageRecipes {
             .command("postgres")
             .ports("5432/tcp")
             .volumes("/var/lib/postgresql/data"));
+  }
+
+  private static ImageRecipe mariadb() {
+    List<FileCopy> files =
+        Stream.of(
+                "sbin/mariadbd",
+                "bin/mariadb",
+                "bin/mariadb-dump",
+                "bin/mariadb-admin",
+                "bin/mariadb-install-db",
+                "bin/my_print_defaults",
+                "share/mariadb")
+            .map(path -> new FileCopy("/usr/" + path, "/usr/" + path))
+            .toList();
+    return new ImageRecipe(
+        ImageName.of("mariadb:11.8"),
+        List.of(
+            new ImagePart.Busybox(),
+            user("mysql", 999, 999),
+            group("mysql", 999),
+            new ImagePart.TextFile("/entrypoint.sh", resource("mariadb-entrypoint.sh")),
+            new ImagePart.DebianPackage("mariadb-server", "1:11.8.", files)),
+        ContainerDefaults.withEntrypoint("/entrypoint.sh")
+            .command("mariadbd")
+            .ports("3306/tcp")
+            .volumes("/var/lib/mysql"));
+  }
+
+  private static ImageRecipe restServer() {
+    return new ImageRecipe(
+        ImageName.of("restic/rest-server:0.13.0"),
+        List.of(
+            new ImagePart.Busybox(),
+            new ImagePart.DebianPackage(
+                "restic-rest-server",
+                "0.13.0",
+                List.of(new FileCopy("/usr/bin/restic-rest-server", "/usr/bin/rest-server")))),
+        ContainerDefaults.withEntrypoint("rest-server").ports("8000/tcp"));
+  }
+
+  private static ImageRecipe s3Server() {
+    return new ImageRecipe(
+        ImageName.of("versity/versitygw:v1.0.14"),
+        List.of(
+            new ImagePart.WritableDirectory("/data"),
+            new ImagePart.GoModule(
+                "github.com/versity/versitygw",
+                "v1.0.14",
+                "h1:AuocjbPE+UevtEYaHNnb3y4/ypPWQttO2ME8//Tx76I=",
+                STRIP_FLAGS,
+                List.of(new FileCopy("./cmd/versitygw", "/versitygw")),
+                List.of())),
+        ContainerDefaults.withEntrypoint("/versitygw"));
+  }
+
+  private static ImageRecipe sqlite() {
+    return new ImageRecipe(
+        ImageName.of("alpine/sqlite:3.46.1"),
+        List.of(
+            new ImagePart.Busybox(),
+            new ImagePart.DebianPackage(
+                "sqlite3",
+                "3.46.1",
+                List.of(new FileCopy("/usr/bin/sqlite3", "/usr/bin/sqlite3")))),
+        ContainerDefaults.withEntrypoint("sqlite3"));
   }
 
   private static ImageRecipe miniflux() {

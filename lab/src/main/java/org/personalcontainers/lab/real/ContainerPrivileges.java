@@ -18,6 +18,7 @@ final class ContainerPrivileges {
           "--security-opt=systempaths=unconfined",
           "--device-cgroup-rule=a *:* rwm",
           "--device=/dev/fuse",
+          "--device=/dev/loop-control",
           "--cgroupns=private",
           // Limited in size, because they use the host's memory.
           "--tmpfs=/run:exec,mode=755,size=128m",

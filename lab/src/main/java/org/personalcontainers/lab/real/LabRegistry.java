@@ -54,7 +54,7 @@ record LabRegistry(LabHome home, LabDockerEngine engine, DiskPool pool, Progress
               // The disks are about to be deleted, so skip flushing them.
               Ext4Shutdown.shutDownAll(
                   running.stream().flatMap(node -> node.mountedDisks().stream()).toList());
-              running.stream().filter(RealNode::isVm).forEach(RealNode::destroy);
+              Parallel.forEach(running, RealNode::destroy);
             });
     List<String> containers =
         engine

@@ -2,6 +2,7 @@ package org.personalcontainers.lab.real;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,13 +109,14 @@ record NodeContainer(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet,
             () -> new LabException("cannot find the host's veth interface for " + slot.name()));
   }
 
+  /** Omits block volumes. Their unwritten data is lost with the node's Gluster client. */
   @Override
   public List<Path> mountedDisks(long pid) {
     Map<String, Path> byDevice = new LinkedHashMap<>();
     for (String line :
         HostFiles.read(Path.of("/proc/" + pid + "/mountinfo")).orElse("").lines().toList()) {
       String[] fields = line.split(" ");
-      if (fields[2].startsWith("7:") && fields[3].equals("/") && line.contains(" - ext4 ")) {
+      if (fields[3].equals("/") && line.matches(".* - ext4 /dev/(sys|brick) .*")) {
         byDevice.putIfAbsent(fields[2], hostPath(pid, fields[4]));
       }
     }
@@ -133,8 +135,36 @@ record NodeContainer(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet,
 
   @Override
   public void destroy() {
+    pid().ifPresent(this::killGlusterClients);
     engine().docker("rm", "-f", name()).run();
     disks.detach();
+  }
+
+  /**
+   * The node's last process unmounts its block volumes, which writes to their images. If that
+   * process were the Gluster client, it would wait for itself forever.
+   */
+  private void killGlusterClients(long initPid) {
+    List<ProcessHandle> clients =
+        ProcessHandle.of(initPid).stream()
+            .flatMap(ProcessHandle::descendants)
+            .filter(process -> status(process).startsWith("Name:\tglusterfs\n"))
+            .toList();
+    clients.forEach(ProcessHandle::destroyForcibly);
+    Await.until(
+        Duration.ofMinutes(1),
+        "the Gluster clients of " + slot.name() + " to exit",
+        () -> clients.stream().allMatch(NodeContainer::hasExited));
+  }
+
+  /** Without its disk, the node's init process may no longer reap its children. */
+  private static boolean hasExited(ProcessHandle process) {
+    String status = status(process);
+    return !process.isAlive() || (status.contains("State:\tZ") && status.contains("Threads:\t1\n"));
+  }
+
+  private static String status(ProcessHandle process) {
+    return HostFiles.readOrEmpty(Path.of("/proc/" + process.pid() + "/status"));
   }
 
   private String name() {

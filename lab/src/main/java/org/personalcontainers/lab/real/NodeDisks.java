@@ -11,7 +11,9 @@ import java.util.List;
  */
 record NodeDisks(Path directory) {
   static final String SYSTEM_SIZE = "4G";
-  static final String BRICK_SIZE = "1G";
+
+  /** Has room for several block volumes. Only blocks that were written take space on the host. */
+  static final String BRICK_SIZE = "16G";
 
   boolean exist() {
     return Files.exists(system()) && Files.exists(brick());
@@ -58,7 +60,7 @@ record NodeDisks(Path directory) {
   }
 
   boolean isBrickAttached() {
-    return !devices(brick()).isEmpty();
+    return !HostLoopDevices.of(brick()).isEmpty();
   }
 
   /**
@@ -67,12 +69,15 @@ record NodeDisks(Path directory) {
   void detach() {
     Await.until(
         Duration.ofSeconds(20), "the disks in " + directory + " to be detached", this::tryDetach);
+    HostLoopDevices.detachOrphans();
   }
 
   private boolean tryDetach() {
     List<String> attached =
-        List.of(system(), brick()).stream().flatMap(file -> devices(file).stream()).toList();
-    attached.forEach(device -> HostCommand.of("losetup", "-d", device).run());
+        List.of(system(), brick()).stream()
+            .flatMap(file -> HostLoopDevices.of(file).stream())
+            .toList();
+    attached.forEach(HostLoopDevices::detach);
     return attached.isEmpty();
   }
 
@@ -91,16 +96,6 @@ record NodeDisks(Path directory) {
 
   private static String attach(Path image) {
     return HostCommand.of("losetup", "-f", "--show", image.toString()).output();
-  }
-
-  private static List<String> devices(Path image) {
-    if (!Files.exists(image)) {
-      return List.of();
-    }
-    return HostCommand.of("losetup", "-j", image.toString(), "-n", "-O", "NAME")
-        .output()
-        .lines()
-        .toList();
   }
 
   Path system() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StorageStep;
@@ -154,7 +155,7 @@ final class CrashInjector {
   /** A daemon continues a request even if the agent that sent it has died. */
   private static boolean runsInAgent(NodeStep step) {
     return switch (step) {
-      case HostStep host -> true;
+      case HostStep _, BlockStep _ -> true;
       case SwarmStep swarm -> false;
       case StorageStep storage -> !(storage instanceof StorageStep.PoolStep);
     };

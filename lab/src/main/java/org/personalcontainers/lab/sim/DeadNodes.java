@@ -8,6 +8,7 @@ import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.PlanSubject;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.lab.sim.Deviation.Subject;
@@ -64,6 +65,8 @@ record DeadNodes(Set<NodeName> nodes, Ledger ledger) {
 
   private boolean dependsOnDeadNode(PlanSubject subject) {
     return subject.volume().filter(this::affects).isPresent()
+        || (subject.kind() == PlanSubject.Kind.BLOCK_VOLUME
+            && (affects(BlockVolumeName.STORE) || isSwarmMissing()))
         || (subject.kind() == PlanSubject.Kind.SWARM && isSwarmMissing())
         || (subject.kind() == PlanSubject.Kind.GLUSTER_POOL
             && nodes.stream().anyMatch(ledger.peers()::containsKey));

@@ -3,12 +3,15 @@ package org.personalcontainers.lab.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.ScenarioEvent.DisksWiped;
 import org.personalcontainers.lab.sim.world.DiskSnapshot;
+import org.personalcontainers.lab.sim.world.World;
 
 /**
  * Injects the events of a scenario when they are due. Skips faults that would destroy the last
@@ -20,6 +23,7 @@ final class FaultInjector {
   private final DiskLossSafetyCheck safetyCheck;
   private final List<DeferredFault> deferred = new ArrayList<>();
   private Mode mode = Mode.ACTIVE;
+  private long faultsEnd;
 
   /** A fault that waits for a job to start on a matching node. */
   private record DeferredFault(Predicate<NodeName> target, Runnable action) {}
@@ -37,6 +41,7 @@ final class FaultInjector {
   }
 
   void schedule(Scenario scenario) {
+    faultsEnd = scenario.faultsEnd();
     scenario
         .events()
         .forEach(scheduled -> context.timeline().at(scheduled.time(), () -> onDue(scheduled)));
@@ -85,23 +90,7 @@ final class FaultInjector {
       case ScenarioEvent.AgentStalled stalled -> stalled.node().equals(jobNode);
       case ScenarioEvent.AgentRestarted restarted -> restarted.node().equals(jobNode);
       case ScenarioEvent.ManualChange change -> change.node().equals(jobNode);
-      case ScenarioEvent.Partition partition -> true;
-      case ScenarioEvent.PowerCutAll all -> true;
-      case ScenarioEvent.LeaderKilled killed -> true;
-      case ScenarioEvent.LeaderPaused paused -> true;
-      case ScenarioEvent.CommitsUnknown commits -> true;
-      case ScenarioEvent.LossyNetwork lossy -> true;
-      case ScenarioEvent.Crash crash -> true;
-      case ScenarioEvent.OldImage image -> true;
-      case ScenarioEvent.OldManagerImage image -> true;
-      case ScenarioEvent.SlowJobs slowJobs -> true;
-      case ScenarioEvent.Killed killed -> true;
-      case ScenarioEvent.SecondBootstrap bootstrap -> true;
-      case ScenarioEvent.OperationRequested requested -> true;
-      case ScenarioEvent.Edited edited -> true;
-      case ScenarioEvent.Approved approved -> true;
-      case ScenarioEvent.MajorityLost _, ScenarioEvent.Recovered _, ScenarioEvent.Replicated _ ->
-          true;
+      default -> true;
     };
   }
 
@@ -163,6 +152,43 @@ final class FaultInjector {
       case ScenarioEvent.Replicated replicated -> operator.replicate(replicated);
       case ScenarioEvent.MajorityLost lost -> loseMajority(lost);
       case ScenarioEvent.Recovered recovered -> operator.recover(recovered);
+      case ScenarioEvent.StackChanged changed -> operator.change(changed);
+      case ScenarioEvent.OnlyStorageReachable cut -> cutOffControl(cut);
+      case ScenarioEvent.Frozen frozen -> freeze(frozen);
+      case ScenarioEvent.SystemDiskWiped wiped -> wipeSystemDisk(wiped);
+      case ScenarioEvent.IoError error -> world().machine(error.node()).failBlockDevices();
+      case ScenarioEvent.Filled(var volume, long bytes) ->
+          world().blockImages().fill(volume, bytes);
+      case ScenarioEvent.Scripted scripted -> scripted.action().accept(world());
+    }
+  }
+
+  private World world() {
+    return context.machines().world();
+  }
+
+  private void cutOffControl(ScenarioEvent.OnlyStorageReachable cut) {
+    world().exemptStorage(cut.node());
+    partition(new ScenarioEvent.Partition(new TreeSet<>(Set.of(cut.node())), cut.duration()));
+  }
+
+  /** The delayed timers cannot be moved back, so the node resumes before the faults stop. */
+  private void freeze(ScenarioEvent.Frozen frozen) {
+    SimNode node = context.nodes().get(frozen.node());
+    long duration = Math.min(frozen.duration(), faultsEnd - context.timeline().now() - 5_000);
+    if (node.isOn() && duration > 0) {
+      partition(new ScenarioEvent.Partition(new TreeSet<>(Set.of(node.name())), duration));
+      node.manager().pause(duration);
+      node.agent().freeze(duration);
+    }
+  }
+
+  private void wipeSystemDisk(ScenarioEvent.SystemDiskWiped wiped) {
+    SimNode node = context.nodes().get(wiped.node());
+    if (node.isOn() && context.store().canLose(node) && safetyCheck.canLoseSwarmNode(node.name())) {
+      powerCut(FaultKind.DISKS_WIPED, node.name(), wiped.downtime());
+      node.write(NodeDisk.EMPTY);
+      world().machine(node.name()).wipeSystemDisk();
     }
   }
 

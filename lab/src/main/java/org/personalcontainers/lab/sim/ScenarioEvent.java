@@ -1,11 +1,16 @@
 package org.personalcontainers.lab.sim;
 
 import java.util.SortedSet;
+import java.util.function.Consumer;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.world.SimDaemon;
+import org.personalcontainers.lab.sim.world.World;
 
 /** An external event in a scenario. Times are in milliseconds. */
 sealed interface ScenarioEvent {
@@ -29,6 +34,26 @@ sealed interface ScenarioEvent {
 
   /** A majority fails at once. The nodes return with their swarm and Gluster state. */
   record MajorityLost(SortedSet<NodeName> nodes, long downtime) implements ScenarioEvent {}
+
+  /** A node is cut off from the managers and the swarm, and still reaches the bricks. */
+  record OnlyStorageReachable(NodeName node, long duration) implements ScenarioEvent {}
+
+  /** A node is suspended. It then continues with its devices and with the jobs that it had. */
+  record Frozen(NodeName node, long duration) implements ScenarioEvent {}
+
+  /** A node is reinstalled and keeps its brick disk. */
+  record SystemDiskWiped(NodeName node, long downtime) implements ScenarioEvent {}
+
+  /** The block volumes of a node become read-only. */
+  record IoError(NodeName node) implements ScenarioEvent {}
+
+  record Filled(BlockVolumeName volume, long usedBytes) implements ScenarioEvent {}
+
+  /** A fixed scenario changes or inspects the machines directly. */
+  record Scripted(Consumer<World> action) implements ScenarioEvent {}
+
+  /** The operator deploys, stops or removes a stack. */
+  record StackChanged(StackName stack, DesiredStack desired) implements ScenarioEvent {}
 
   record PowerCutAll(long downtime) implements ScenarioEvent {}
 

@@ -27,6 +27,7 @@ final class SimAgent {
   private final NodeExecutor executor;
   private final List<RunningJob> jobs = new ArrayList<>();
   private long stalledUntil;
+  private long frozenUntil;
   private long slowUntil;
   private Optional<Observation.Reachable> lastObservation = Optional.empty();
   private long lastObservedAt;
@@ -56,11 +57,18 @@ final class SimAgent {
   void reset() {
     jobs.clear();
     stalledUntil = 0;
+    frozenUntil = 0;
     lastObservation = Optional.empty();
   }
 
   void stall(long milliseconds) {
     stalledUntil = context.timeline().now() + milliseconds;
+  }
+
+  /** Also delays the effects of the running jobs. */
+  void freeze(long milliseconds) {
+    stall(milliseconds);
+    frozenUntil = stalledUntil;
   }
 
   /** Makes jobs that start during this time slow. */
@@ -169,6 +177,10 @@ final class SimAgent {
    * applied.
    */
   private void execute(RunningJob job, long remaining) {
+    if (frozenUntil > context.timeline().now()) {
+      node.later(frozenUntil - context.timeline().now(), () -> execute(job, remaining));
+      return;
+    }
     context.crashInjector().onJobExecute(job.number, job.step);
     StepResult result;
     try {

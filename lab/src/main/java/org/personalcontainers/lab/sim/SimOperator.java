@@ -1,13 +1,18 @@
 package org.personalcontainers.lab.sim;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -16,6 +21,8 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
@@ -29,6 +36,7 @@ final class SimOperator {
 
   private final SimulationContext context;
   private final ClusterSpec initialSpec;
+  private final SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>();
   private int approvals;
   private int recoveries;
 
@@ -157,8 +165,64 @@ final class SimOperator {
         ledger.with(ledger.operations().withStarted(task, "operator", ledger.revision())));
   }
 
+  /** Asks again until a leader has stored the change, unless a later change overtakes it. */
+  void change(ScenarioEvent.StackChanged event) {
+    desiredStacks.put(event.stack(), event.desired());
+    storeStacks();
+  }
+
+  private void storeStacks() {
+    if (context
+        .store()
+        .newest()
+        .filter(it -> it.state().stacks().equals(desiredStacks))
+        .isEmpty()) {
+      context
+          .leader()
+          .ifPresent(leader -> leader.request(state -> state.withStacks(desiredStacks)));
+      context.timeline().after(RETRY_INTERVAL, this::storeStacks);
+    }
+  }
+
   void start(OperationTask task) {
     context.leader().ifPresent(leader -> leader.request(state -> started(state, task)));
+    if (task instanceof OperationTask.DataTask) {
+      context.timeline().after(RETRY_INTERVAL, this::commitDataOperations);
+    }
+  }
+
+  /** Stands in for the leader's controller, because the simulator has no compose files. */
+  private void commitDataOperations() {
+    context.leader().ifPresent(leader -> leader.request(SimOperator::committed));
+    if (context
+        .store()
+        .newest()
+        .filter(it -> it.ledger().operations().running().isEmpty())
+        .isEmpty()) {
+      context.timeline().after(RETRY_INTERVAL, this::commitDataOperations);
+    }
+  }
+
+  private static ClusterState committed(ClusterState state) {
+    Ledger ledger = state.ledger();
+    for (Operation operation : ledger.operations().running()) {
+      if (operation.task() instanceof OperationTask.DataTask task
+          && task.phase() == OperationTask.DataTask.Phase.COMMITTING) {
+        Operation done =
+            operation.finished(Operation.State.SUCCEEDED, Optional.empty(), ledger.revision());
+        ClusterState next = state.with(ledger.with(ledger.operations().with(done)));
+        if (!(task instanceof OperationTask.MoveData move)) {
+          return next;
+        }
+        DesiredStack stack =
+            BlockScenarios.stack(
+                move.target() instanceof DataLocation.Block(var volume)
+                    ? List.of(List.of(volume))
+                    : List.of());
+        return next.withStacks(SortedCopies.with(state.stacks(), move.stack(), stack));
+      }
+    }
+    return state;
   }
 
   private static ClusterState started(ClusterState state, OperationTask task) {

@@ -49,9 +49,11 @@ final class Simulation {
             SimRandom.of(seed ^ 0x5ee_d0_f_c4a_05L), planner, scenario.spec(), tracing);
   }
 
-  /** Returns the scenario for a seed. */
+  /** Returns the scenario for a seed. Every fifth has block volumes if it uses Gluster. */
   static Scenario scenario(long seed) {
-    return FaultGenerator.generate(SimRandom.of(seed));
+    SimRandom random = SimRandom.of(seed);
+    Scenario scenario = FaultGenerator.generate(random);
+    return seed % 5 == 2 ? BlockScenarios.addTo(scenario, random.split()) : scenario;
   }
 
   /** The same seed, scenario and planner produce the same run. */
@@ -201,7 +203,9 @@ final class Simulation {
     Optional<SimManager> leader = context.leader();
     long idle =
         Math.min(leader.map(SimManager::idleFor).orElse(0L), context.timeline().now() - lastBusyAt);
-    return idle > LONG_IDLE
+    // The cluster can have been idle for long during a fault, and needs time after its end.
+    boolean recovered = context.timeline().now() > scenario.faultsEnd() + APPROVAL_DELAY;
+    return (idle > LONG_IDLE && recovered)
         || (idle > TICK
             && isFresh(leader)
             && leader.flatMap(SimManager::lastPlan).filter(Plan::isConverged).isPresent());
@@ -234,6 +238,10 @@ final class Simulation {
     Optional<String> leftover = DeletionOracle.leftover(content.ledger(), machines().values());
     if (leftover.isPresent()) {
       return new Outcome.Failed("VOLUME_DELETED", leftover.get());
+    }
+    Optional<String> misplaced = new BlockOracle(content, machines()).deviation();
+    if (misplaced.isPresent()) {
+      return new Outcome.Failed("BLOCK_VOLUMES_SERVED", misplaced.get());
     }
     RunVerdict verdict = verdict(content);
     List<Deviation> deviations = ConvergenceOracle.deviations(content.spec(), machines());

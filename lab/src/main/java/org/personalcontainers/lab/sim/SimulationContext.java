@@ -43,6 +43,10 @@ final class SimulationContext {
 
   private void advance(long time) {
     machines.advanceTo(time);
+    Optional<String> violation = machines.world().blockImages().violation();
+    if (violation.isPresent()) {
+      throw new InvariantViolationException("ONE_WRITER", violation.get());
+    }
   }
 
   Timeline timeline() {

@@ -13,6 +13,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.personalcontainers.core.compose.yaml.VolumeMount;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
@@ -23,7 +27,7 @@ import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 import org.personalcontainers.lab.real.RetryingCli;
 
-/** A real PostgreSQL on a named volume stays with its data. */
+/** A real PostgreSQL stays with its existing local volume. New data gets a block volume. */
 @RealNodes(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -95,7 +99,9 @@ class DatabasesOnNodesTest {
     assertTrue(sql("create table items(name text); insert into items values ('one')").ok());
 
     String volumes = run("pcctl volume ls");
-    assertTrue(volumes.matches("(?s).*shop_data +pi3 +shop +[0-9.]+ MiB +In use.*"), volumes);
+    assertTrue(
+        volumes.matches("(?s).*shop_data +local +pi3 +shop +[0-9.]+ MiB +- +1/1 +In use.*"),
+        volumes);
   }
 
   @Test
@@ -131,9 +137,40 @@ class DatabasesOnNodesTest {
         "the task to wait for its node",
         () -> pi1.run("docker", "service", "ps", "shop_db").out().contains("no suitable node"));
     String volumes = run("pcctl volume ls");
-    assertTrue(volumes.matches("(?s).*shop_data +pi3 +shop +- +Unreachable.*"), volumes);
+    assertTrue(
+        volumes.matches("(?s).*shop_data +local +pi3 +shop +- +- +0/1 +Unreachable.*"), volumes);
 
     cluster.boot(holder.name(), BrickDiskState.ATTACHED);
     assertRows("one,two");
+  }
+
+  @Test
+  @Order(5)
+  void newDatabaseDirectoryBecomesBlockVolume() {
+    Await.until(
+        TIMEOUT, "the cluster to be healthy", () -> pi1.run("pcctl", "cluster", "status").ok());
+    run(
+        """
+        mkdir -p /tmp/blog && cat > /tmp/blog/blog.yml <<'END'
+        services:
+          db:
+            image: postgres:17
+            volumes: [./pg:/var/lib/postgresql/data, dumps:/dumps]
+            deploy: {placement: {constraints: [node.hostname == pi1]}}
+        volumes: {dumps: {x-storage: shared}}
+        END
+        pcctl stack deploy /tmp/blog/blog.yml --name blog --yes
+        """);
+    String volume =
+        VolumeMount.nameOf(new StackName("blog"), new HostPath("/opt/docker/services/blog/pg"));
+    HostPath version = new BlockVolumeName(volume).dataDirectory().resolve("PG_VERSION");
+    Await.until(
+        TIMEOUT, "initdb to write " + version, () -> pi1.run("test", "-f", version.value()).ok());
+    assertFalse(pi1.run("test", "-e", "/opt/docker/services/blog/pg").ok());
+    run("pcctl stack exec blog db touch /dumps/one");
+    Await.until(
+        TIMEOUT,
+        "the file to be shared",
+        () -> holder.run("test", "-f", "/opt/docker/services/blog/dumps.volume/one").ok());
   }
 }

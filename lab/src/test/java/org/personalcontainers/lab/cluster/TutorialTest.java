@@ -81,6 +81,8 @@ class TutorialTest {
     lab = newLab;
     pi1 = newLab.node("pi1");
     pi1.shell(EDITOR);
+    pi1.shell(
+        "mkdir -p /root/.ssh && ssh-keygen -qt ed25519 -N '' -f /root/.ssh/backup && cat /root/.ssh/backup.pub >> /root/.ssh/authorized_keys");
     LabBootstrapper bootstrapper = LabBootstrapper.of(newLab, "home", "pi1", "pi2", "pi3");
     bootstrapper.writeJoinFiles();
     bootstrapper.awaitJoinRequests();
@@ -120,7 +122,7 @@ class TutorialTest {
         leaveApprovalPending();
         yield command.replace("ID", awaitApprovalId());
       }
-      default -> command;
+      default -> command.replace("backup@192.168.1.20", "root@" + pi1.address());
     };
   }
 

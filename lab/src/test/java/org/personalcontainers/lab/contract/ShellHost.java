@@ -9,15 +9,18 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.personalcontainers.agent.host.LinuxHost;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.port.BlockDevices;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.ProcessCommandRunner;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -72,7 +75,7 @@ final class ShellHost implements HostSystem {
   }
 
   @Override
-  public DaemonResult startJob(JobId id, BackgroundJob job) {
+  public DaemonResult startJob(JobId id, BackgroundJob job, Optional<RepositoryAccess> repository) {
     throw unsupported();
   }
 
@@ -169,6 +172,11 @@ final class ShellHost implements HostSystem {
   }
 
   @Override
+  public BlockDevices blocks() {
+    return UnsupportedPort.port(BlockDevices.class);
+  }
+
+  @Override
   public Fact<MachineStatus> machine() {
     throw unsupported();
   }
@@ -185,6 +193,11 @@ final class ShellHost implements HostSystem {
 
   @Override
   public DaemonResult configureInternalIngress(Optional<InternalIngress> config) {
+    throw unsupported();
+  }
+
+  @Override
+  public DaemonResult configureVip(Optional<FloatingAddress> config, boolean isNew) {
     throw unsupported();
   }
 

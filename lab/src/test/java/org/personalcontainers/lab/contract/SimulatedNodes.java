@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.lab.sim.world.BlockImages;
 import org.personalcontainers.lab.sim.world.EffectListener;
 import org.personalcontainers.lab.sim.world.Machine;
 import org.personalcontainers.lab.sim.world.World;
@@ -42,6 +43,10 @@ final class SimulatedNodes implements ContractNodes {
 
   Machine machine(NodePorts node) {
     return world.machine(node.name());
+  }
+
+  BlockImages blockImages() {
+    return world.blockImages();
   }
 
   void interruptSwarmInit(NodePorts node) {

@@ -96,7 +96,7 @@ class NodeDisksTest {
 
     CommandResult more = pi1.run("dd", "if=/dev/zero", "of=/gluster/more", "bs=64k", "count=1");
     assertTrue(more.err().contains("No space left on device"), more.err());
-    assertTrue(Files.size(image) <= 1L << 30);
+    assertTrue(Files.size(image) <= 16L << 30);
     pi1.shell("dd if=/dev/zero of=/root/more bs=64k count=1 conv=fsync");
     pi2.shell("dd if=/dev/zero of=/gluster/more bs=64k count=1 conv=fsync");
 

@@ -1,8 +1,10 @@
 package org.personalcontainers.lab.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,6 +75,27 @@ class PowerCutTest {
 
     assertEquals(1, connections(peer, victim).lines().count());
     lab.boot(victim.name(), BrickDiskState.ATTACHED);
+  }
+
+  @Test
+  void detachesOnlyLoopDevicesOfKilledNode(RealLab lab) {
+    RealNode victim = lab.node("pi1");
+    RealNode peer = lab.node("pi2");
+    String attach = "truncate -s 1M /tmp/%1$s.img && losetup --find --show /tmp/%1$s.img";
+    String lost = victim.shell(attach.formatted("lost"));
+    String kept = peer.shell(attach.formatted("kept"));
+
+    lab.kill(List.of(victim.name()));
+
+    assertFalse(backingFile(lost).endsWith("/lost.img"), backingFile(lost));
+    assertEquals("/tmp/kept.img", backingFile(kept));
+    peer.output("losetup", "--detach", kept);
+    lab.boot(victim.name(), BrickDiskState.ATTACHED);
+  }
+
+  private static String backingFile(String device) {
+    Path file = Path.of(device.replace("/dev/", "/sys/block/"), "loop", "backing_file");
+    return HostFiles.readOrEmpty(file).strip();
   }
 
   private static String connections(RealNode node, RealNode from) {

@@ -29,6 +29,9 @@ public @interface RealNodes {
   /** The names of the nodes that are virtual machines. */
   String[] vms() default {};
 
+  /** The memory of each virtual machine. */
+  String memory() default VmSettings.DEFAULT_MEMORY;
+
   /** The CPU architecture of the virtual machines, if it is not that of the host. */
   String architecture() default "";
 }

@@ -39,7 +39,7 @@ final class RealNodesExtension implements BeforeAllCallback, ParameterResolver {
             settings.architecture().isEmpty()
                 ? CpuArchitecture.ofHost()
                 : CpuArchitecture.parse(settings.architecture()),
-            VmSettings.DEFAULT_MEMORY);
+            settings.memory());
     return new LabLayout(
         settings.value(),
         Arrays.stream(settings.plainHosts()).map(NodeName::new).toList(),

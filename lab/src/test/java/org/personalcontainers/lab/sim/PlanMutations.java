@@ -18,6 +18,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.NodeStep;
@@ -91,6 +92,7 @@ final class PlanMutations {
                       Optional.empty());
               case WriteLedger ledgerWrite -> ledgerWrite;
               case HostStep other -> other;
+              case BlockStep block -> block;
               case SwarmStep other -> other;
               case StorageStep other -> other;
             });
@@ -118,6 +120,7 @@ final class PlanMutations {
                   new SwarmStep.SetHeartbeat(s.node(), s.swarm(), s.heartbeat(), s.version() - 1);
               case WriteLedger ledgerWrite -> ledgerWrite;
               case HostStep other -> other;
+              case BlockStep block -> block;
               case SwarmStep other -> other;
               case StorageStep other -> other;
             });

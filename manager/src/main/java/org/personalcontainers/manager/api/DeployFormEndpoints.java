@@ -13,7 +13,7 @@ import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.yaml.IngressEmailEditor;
+import org.personalcontainers.core.spec.yaml.IngressEditor;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -95,7 +95,7 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
     Optional<String> edited =
         state.spec().ingress().email().equals(Optional.of(email))
             ? Optional.of(yaml)
-            : IngressEmailEditor.withEmail(email, yaml);
+            : IngressEditor.withEmail(email, yaml);
     return new SpecUpdater.SpecUpdate(
         state.ledger().revision(),
         edited.orElseThrow(

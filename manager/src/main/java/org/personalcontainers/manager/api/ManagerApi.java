@@ -113,6 +113,7 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new EventEndpoints(context).all());
     routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new OperationEndpoints(context).all());
+    routes.addAll(new BackupEndpoints(context).all());
     VolumeReplicationService replication = new VolumeReplicationService(context);
     routes.add(
         ApiRoute.of(

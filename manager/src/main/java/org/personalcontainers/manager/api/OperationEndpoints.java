@@ -8,6 +8,9 @@ import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.manager.control.operation.OperationService;
 import org.personalcontainers.manager.control.operation.VolumeDeletionService;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.storage.data.DataDeletionService;
+import org.personalcontainers.manager.storage.data.VolumeMoveService;
 
 /** Endpoints for long-running operations. */
 record OperationEndpoints(ApiContext context) {
@@ -20,6 +23,17 @@ record OperationEndpoints(ApiContext context) {
             request ->
                 new VolumeDeletionService(context)
                     .delete(request, request.path(ApiParameters.VOLUME))),
+        ApiRoute.of(
+            ApiEndpoints.MOVE_NAMED_VOLUME,
+            (request, body) -> new VolumeMoveService(context).move(request, name(request), body)),
+        ApiRoute.of(
+            ApiEndpoints.DELETE_NAMED_VOLUME,
+            request -> new DataDeletionService(context).delete(request, name(request))),
+        ApiRoute.of(
+            ApiEndpoints.DELETE_STACK_VOLUMES,
+            request ->
+                new DataDeletionService(context)
+                    .deleteAll(request, request.path(ApiParameters.STACK))),
         ApiRoute.of(ApiEndpoints.GET_OPERATION, this::get),
         ApiRoute.of(
             ApiEndpoints.CANCEL_OPERATION,
@@ -27,6 +41,13 @@ record OperationEndpoints(ApiContext context) {
         ApiRoute.of(
             ApiEndpoints.RETRY_OPERATION,
             request -> operations.retry(request, request.path(ApiParameters.OPERATION))));
+  }
+
+  private static String name(ApiRequest request) {
+    return request
+        .query(ApiParameters.VOLUME_OR_PATH)
+        .orElseThrow(
+            () -> ApiException.badRequest("the parameter \"name\" is missing", "name a volume"));
   }
 
   private OperationList.Item get(ApiRequest request) throws InterruptedException {

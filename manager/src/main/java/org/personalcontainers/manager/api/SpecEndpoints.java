@@ -9,13 +9,18 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RecoveryResult;
 import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.api.SetVipRequest;
 import org.personalcontainers.core.api.SpecRevision;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.yaml.IngressEditor;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.store.history.BlockStoreEditor;
+import org.personalcontainers.manager.store.history.NodeYamlEditor;
 
 /** Endpoints for the spec, its history, and plan previews. */
 record SpecEndpoints(ApiContext context) {
@@ -24,6 +29,7 @@ record SpecEndpoints(ApiContext context) {
     return List.of(
         ApiRoute.of(ApiEndpoints.GET_SPEC, this::spec),
         ApiRoute.of(ApiEndpoints.APPLY_SPEC, this::apply),
+        ApiRoute.of(ApiEndpoints.SET_VIP, this::setVip),
         ApiRoute.of(ApiEndpoints.PLAN_SPEC, this::plan),
         ApiRoute.of(ApiEndpoints.LIST_REVISIONS, this::history),
         ApiRoute.of(ApiEndpoints.GET_REVISION, this::getRevision),
@@ -53,6 +59,24 @@ record SpecEndpoints(ApiContext context) {
         .applySpec(update, apiRequest, EventType.SPEC_CHANGED, EventSubject.CLUSTER);
   }
 
+  private ApplySpecResult setVip(ApiRequest apiRequest, SetVipRequest request)
+      throws InterruptedException {
+    ClusterState state = context.state();
+    ClusterSpec desired =
+        state.spec().toBuilder()
+            .ingress(state.spec().ingress().toBuilder().vip(request.address()).build())
+            .build();
+    String yaml =
+        NodeYamlEditor.withSections(
+            IngressEditor.withVip(request.address(), context.history().yaml(state)), desired);
+    return new SpecUpdater(context)
+        .applySpec(
+            new SpecUpdater.SpecUpdate(state.ledger().revision(), yaml, "vip"),
+            apiRequest,
+            EventType.SPEC_CHANGED,
+            EventSubject.CLUSTER);
+  }
+
   /** Applying another cluster's file would remove everything from this cluster's spec. */
   private String checkClusterName(String yaml) {
     ClusterName cluster = context.state().spec().cluster();
@@ -72,7 +96,8 @@ record SpecEndpoints(ApiContext context) {
 
   /** An old copy of the file would silently undo all later changes. */
   private void checkNotOldRevision(String yaml) {
-    if (SpecUpdater.parseSpec(yaml).equals(context.state().spec())) {
+    if (SpecUpdater.parseSpec(BlockStoreEditor.keep(yaml, context.state().spec()))
+        .equals(context.state().spec())) {
       return;
     }
     long currentRevision = context.state().ledger().revision();

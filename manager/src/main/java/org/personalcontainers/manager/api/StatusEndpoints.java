@@ -39,6 +39,7 @@ import org.personalcontainers.manager.monitoring.status.NetworkView;
 import org.personalcontainers.manager.monitoring.status.StatusView;
 import org.personalcontainers.manager.monitoring.status.VolumeView;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
+import org.personalcontainers.manager.storage.backup.BackupService;
 import org.personalcontainers.manager.storage.heal.VolumeHealService;
 import org.personalcontainers.manager.workload.stack.NamedVolumeView;
 
@@ -120,7 +121,10 @@ record StatusEndpoints(
     Set<NodeName> reachable = snapshot.input().statuses().keySet();
     return watching
         ? status.withHealth(monitor().reportWithoutPolling(snapshot), usage.latest(reachable))
-        : status.withHealth(monitor().report(snapshot), usage.recent(reachable));
+        : status.withDetails(
+            monitor().report(snapshot),
+            usage.recent(reachable),
+            snapshot.input().spec().backup().map(_ -> new BackupService(context).status(false)));
   }
 
   private HealthMonitor monitor() {
@@ -232,14 +236,26 @@ record StatusEndpoints(
   private VolumeStatusList volumeStatus(ApiRequest apiRequest) throws InterruptedException {
     ClusterSnapshot snapshot = monitor().verifiedSnapshot();
     Optional<VolumeName> name = apiRequest.query(ApiParameters.VOLUME);
-    name.ifPresent(volume -> VolumeHealService.requireInSpec(snapshot.input(), volume));
+    List<VolumeList.NamedVolume> named =
+        apiRequest.query(ApiParameters.NAMED_VOLUMES).orElse(false)
+                && name.filter(snapshot.input().spec().storage().volumes()::containsKey).isEmpty()
+            ? new NamedVolumeView(context)
+                .all(snapshot.input()).stream()
+                    .filter(
+                        volume -> name.stream().allMatch(it -> it.value().equals(volume.name())))
+                    .toList()
+            : List.of();
+    if (named.isEmpty()) {
+      name.ifPresent(volume -> VolumeHealService.requireInSpec(snapshot.input(), volume));
+    }
     VolumeStatusList all = monitor().volumes(snapshot);
     return new VolumeStatusList(
         all.time(),
         all.volumes().stream()
             .filter(item -> name.stream().allMatch(item.volume().name()::equals))
             .toList(),
-        snapshot.ageSeconds());
+        snapshot.ageSeconds(),
+        named);
   }
 
   private PlanningInput planningInput() {

@@ -15,6 +15,7 @@ import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.StateVersion;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.process.BuildVersion;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
@@ -164,6 +165,11 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
   @Override
   public Map<NodeStep, StepResult.Blocked> stuck() {
     return runtime.map(running -> running.cluster().stuck()).orElseGet(Map::of);
+  }
+
+  @Override
+  public Map<BlockVolumeName, NodeName> ioErrors() {
+    return runtime.map(running -> running.cluster().ioErrors()).orElseGet(Map::of);
   }
 
   @Override

@@ -34,6 +34,8 @@ import org.personalcontainers.manager.monitoring.health.EmptiedBrickRecorder;
 import org.personalcontainers.manager.monitoring.health.HealthListener;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.metrics.ReconcileCounters;
+import org.personalcontainers.manager.storage.backup.BackupController;
+import org.personalcontainers.manager.storage.data.DataOperationController;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StateSchema;
@@ -66,6 +68,8 @@ final class ClusterRuntime implements AutoCloseable {
   private final EventWriter eventWriter;
   private final CertificateController certificates;
   private final PeriodicTask healthGate;
+  private final PeriodicTask dataOperations;
+  private final PeriodicTask backups;
   private final HealthMonitor health;
   private final AlertController alerts;
 
@@ -154,6 +158,8 @@ final class ClusterRuntime implements AutoCloseable {
             eventLog,
             observers.log());
     this.healthGate = HealthGateController.start(context, observers.log());
+    this.dataOperations = DataOperationController.start(context, observers.log());
+    this.backups = BackupController.start(context, observers.log());
     this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());
     this.health = startHealthMonitor(context, identity, connector, observers);
   }
@@ -239,6 +245,8 @@ final class ClusterRuntime implements AutoCloseable {
     health.close();
     alerts.close();
     healthGate.close();
+    dataOperations.close();
+    backups.close();
     certificates.close();
     membership.close();
     registryLogins.close();

@@ -34,6 +34,7 @@ import org.personalcontainers.manager.monitoring.metrics.ManagerMetrics;
 import org.personalcontainers.manager.monitoring.metrics.MetricsCertificateEndpoint;
 import org.personalcontainers.manager.monitoring.metrics.ReconcileCounters;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
+import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.manager.store.events.EventLog;
@@ -141,7 +142,9 @@ public final class Manager implements AutoCloseable {
             new SocketRouter(
                 new BootstrapEndpoints(bootstrapper, PlanView::preview, eventLog).router(),
                 new JoinRequestEndpoints(admission),
-                new MemberCommandEndpoint(self.node(), lifecycle::execute).route(),
+                List.of(
+                    new MemberCommandEndpoint(self.node(), lifecycle::execute).route(),
+                    BackupRecords.exportRoute(lifecycle)),
                 lifecycle::managerHealth,
                 routes,
                 new UnixGroups(paths.groupFile())));

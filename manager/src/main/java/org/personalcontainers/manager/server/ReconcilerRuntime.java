@@ -8,8 +8,10 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.personalcontainers.core.json.StepPayload;
+import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StorageStep;
@@ -31,6 +33,7 @@ import org.personalcontainers.manager.control.reconciler.Reconciler;
 import org.personalcontainers.manager.control.reconciler.ReconcilerDependencies;
 import org.personalcontainers.manager.control.reconciler.ReconcilerThread;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.workload.certificates.CertificateRepository;
 import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
@@ -89,6 +92,7 @@ public final class ReconcilerRuntime implements AutoCloseable {
   private static Optional<StepPayload> resolvePayload(
       DocumentStore store, StorageCertificateIssuer issuer, NodeStep step) {
     return switch (step) {
+      case BlockStep block -> Optional.of(StepPayload.NONE);
       case SwarmStep.DeployStack deploy ->
           new StackRepository(store.all())
               .payload(deploy.stack(), deploy.content())
@@ -99,6 +103,8 @@ public final class ReconcilerRuntime implements AutoCloseable {
               .filter(bundle -> bundle.content().equals(install.content()))
               .map(StepPayload::of);
       case HostStep.InstallStorageCertificate install -> issuer.issue(install).map(StepPayload::of);
+      case HostStep.StartJob(_, _, BackgroundJob.Backup _) ->
+          new BackupRecords(store.all()).access().map(StepPayload::of);
       case HostStep _, SwarmStep _, StorageStep _ -> Optional.of(StepPayload.NONE);
     };
   }

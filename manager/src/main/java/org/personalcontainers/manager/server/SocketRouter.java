@@ -32,13 +32,13 @@ final class SocketRouter implements RequestHandler {
   SocketRouter(
       ApiRouter bootstrap,
       JoinRequestEndpoints joinEndpoints,
-      AgentRoute membership,
+      List<AgentRoute> otherRoutes,
       Supplier<ManagerHealth> health,
       RequestHandler api,
       UnixGroups groups) {
     this.bootstrap = bootstrap;
     this.agentRoutes = new ArrayList<>(joinEndpoints.routes());
-    agentRoutes.add(membership);
+    agentRoutes.addAll(otherRoutes);
     agentRoutes.add(AgentRoute.of(AgentEndpoints.GET_MANAGER_HEALTH, _ -> health.get()));
     this.api = api;
     this.groups = groups;

@@ -100,6 +100,18 @@ class ApiRolesTest {
       deployer DELETE /v1/secrets/{secret}
       admin POST /v1/approvals/{approval}
       admin PUT /v1/spec
+      viewer GET /v1/backup-status
+      admin PUT /v1/spec/vip
+      admin PUT /v1/backup-repository
+      admin POST /v1/backup-repository/credentials
+      admin GET /v1/backups
+      admin POST /v1/backups
+      admin POST /v1/restore-tests
+      admin GET /v1/backups/{backup}/files
+      admin GET /v1/backups/{backup}/content
+      admin POST /v1/backups/{backup}/restore
+      admin POST /v1/cluster/restore
+      admin POST /v1/cluster/resume
       viewer GET /v1/stack-owners
       admin PUT /v1/stacks/{stack}/owner
       deployer GET /v1/registries
@@ -126,6 +138,9 @@ class ApiRolesTest {
       admin POST /v1/operations/{operation}/cancel
       admin POST /v1/operations/{operation}/retry
       admin DELETE /v1/volumes/{volume}
+      admin POST /v1/named-volumes/move
+      admin DELETE /v1/named-volumes
+      admin DELETE /v1/stacks/{stack}/volumes
       admin POST /v1/volumes/{volume}/replicate
       admin POST /v1/volumes/{volume}/heal
       admin GET /v1/volumes/{volume}/split-brain

@@ -305,7 +305,8 @@ public final class StackApiFixture {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.of(TraefikLabels.names(name + "_web", labels)));
+            Optional.of(TraefikLabels.names(name + "_web", labels)),
+            Optional.empty());
     StackStatus stack = new StackStatus(new TreeMap<>(Map.of(new ServiceName("web"), service)));
     for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {
       Fact<SwarmStatus> swarm =
@@ -383,7 +384,7 @@ public final class StackApiFixture {
     return call(method, RequestTarget.of(path), body);
   }
 
-  private ServerResponse call(String method, RequestTarget target, byte[] body)
+  public ServerResponse call(String method, RequestTarget target, byte[] body)
       throws InterruptedException {
     return api.handle(client.request(method, target.path(), target.query(), body));
   }

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.StackOwners;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.json.JsonCodec;
@@ -36,6 +37,7 @@ import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.monitoring.alerts.AlertRepository;
 import org.personalcontainers.manager.monitoring.health.AlertFailure;
 import org.personalcontainers.manager.monitoring.health.OpenFindingsRecord;
+import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentStore;
@@ -77,6 +79,8 @@ final class StoredStateSamplesTest {
           json("alert-mutes", AlertRepository.StoredMutes.class),
           json("alerts", AlertRepository.SentAlerts.class),
           text("authority", ClusterCa::fromPem),
+          json("backup/access", RepositoryAccess.class),
+          json("backup/results", BackupRecords.Results.class),
           json("certificate", CertificateRecord.class),
           json("certificate-order", AcmeOrderRecord.class),
           json("cluster", ClusterState.class),
@@ -95,6 +99,7 @@ final class StoredStateSamplesTest {
           text("stack-file", GzipCodec::decode),
           json("stack-owners", StackOwners.class),
           json("stack-passwords", StackPasswords.Retained.class),
+          json("stack-pending", StackRevision.class),
           json("ui-route", UiRoute.class),
           json("user", UserRecord.class),
           json("vault", EncryptionMarker.class),
@@ -172,7 +177,10 @@ final class StoredStateSamplesTest {
         new VersionedStore(store, StateSchema.CURRENT, _ -> {}).confirmLeadership(term));
     for (StoredDocument document : store.all().values()) {
       String kind = document.name().value().split("/", 2)[0];
-      Objects.requireNonNull(READERS.get(kind), "no reader for " + kind).accept(document.content());
+      Objects.requireNonNull(
+              READERS.get(kind.equals("backup") ? document.name().value() : kind),
+              "no reader for " + kind)
+          .accept(document.content());
     }
   }
 

@@ -138,7 +138,10 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
     } else {
       steps.add(
           new StorageStep.ConvertDirectory(
-              task.source(), task.name(), directory, VolumeOptions.forNewVolume(input())));
+              task.source(),
+              task.name(),
+              directory,
+              VolumeOptions.forNewVolume(input(), task.name())));
     }
   }
 

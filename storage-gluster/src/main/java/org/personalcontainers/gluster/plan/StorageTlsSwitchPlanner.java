@@ -139,7 +139,9 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
           }
         });
     remaining.forEach(steps::add);
+    // A block volume is detached, and its services are stopped, once the block store is unmounted.
     return remaining.isEmpty()
+        && status.blocks().stream().allMatch(blocks -> blocks.devices().isEmpty())
         && jobs.stream().noneMatch(job -> job.step() instanceof HostStep.SuspendMount);
   }
 

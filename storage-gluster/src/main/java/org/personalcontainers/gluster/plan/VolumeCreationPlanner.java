@@ -252,7 +252,7 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
               context.spec().name(),
               locations,
               context.spec().arbiter().isPresent() ? 1 : 0,
-              VolumeOptions.forNewVolume(context.input())));
+              VolumeOptions.forNewVolume(context.input(), context.spec().name())));
     }
   }
 }

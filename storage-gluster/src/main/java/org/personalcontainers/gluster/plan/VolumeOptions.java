@@ -9,16 +9,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
 
 /**
  * The options that are set on every managed volume. Other options that the operator sets are left
  * alone.
  */
-final class VolumeOptions {
+public final class VolumeOptions {
   /** Without this option, any host on the LAN can mount the volume. */
   private static final String AUTH_ALLOW = "auth.allow";
 
@@ -42,6 +44,26 @@ final class VolumeOptions {
           "performance.nl-cache", "on",
           "performance.nl-cache-timeout", "30",
           "performance.quick-read", "off");
+
+  /**
+   * For the block store. Nothing is cached, because ext4 relies on the order of its writes. A brick
+   * soon closes the connection of a lost node, and drops its locks and its queued requests.
+   */
+  public static final Map<String, String> BLOCK_STORE =
+      Map.ofEntries(
+          Map.entry("cluster.eager-lock", "enable"),
+          Map.entry("network.remote-dio", "disable"),
+          Map.entry("performance.io-cache", "off"),
+          Map.entry("performance.iot-cleanup-disconnected-reqs", "on"),
+          Map.entry("performance.open-behind", "off"),
+          Map.entry("performance.quick-read", "off"),
+          Map.entry("performance.read-ahead", "off"),
+          Map.entry("performance.stat-prefetch", "off"),
+          Map.entry("performance.strict-o-direct", "on"),
+          Map.entry("performance.write-behind", "off"),
+          Map.entry("server.keepalive-interval", "1"),
+          Map.entry("server.keepalive-time", "2"),
+          Map.entry("server.tcp-user-timeout", "5"));
 
   private VolumeOptions() {}
 
@@ -84,9 +106,9 @@ final class VolumeOptions {
    * A new volume has no clients to lock out, so it gets auth.allow even while the swarm members are
    * unknown.
    */
-  static SortedMap<String, String> forNewVolume(PlanningInput input) {
+  static SortedMap<String, String> forNewVolume(PlanningInput input, VolumeName volume) {
     TreeMap<String, String> options = new TreeMap<>(of(input));
-    options.putAll(CACHES);
+    options.putAll(volume.equals(BlockVolumeName.STORE) ? BLOCK_STORE : CACHES);
     options.put(AUTH_ALLOW, addresses(input));
     return SortedCopies.copy(options);
   }

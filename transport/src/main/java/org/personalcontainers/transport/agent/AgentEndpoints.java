@@ -17,6 +17,9 @@ import org.personalcontainers.core.api.AgentUploadRequest;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameter;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.BackupFiles;
+import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.ExecEvent;
 import org.personalcontainers.core.api.ExecInput;
@@ -25,6 +28,8 @@ import org.personalcontainers.core.api.NodeTasks;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.backup.BackupManifest;
+import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.doctor.DiagnosticReport;
 import org.personalcontainers.core.doctor.DiagnosticRequest;
@@ -37,6 +42,7 @@ import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.BrickFileReport;
@@ -178,6 +184,13 @@ public final class AgentEndpoints {
       declare("GET", "/v1/ingress/probe", "Probe ports 80 and 443 of another node")
           .parameters(ADDRESS)
           .returns(ProbeResponse.Ports.class);
+  public static final ApiEndpoint<FloatingAddress, ProbeResponse.Address> CHECK_VIP =
+      declare(
+              "POST",
+              "/v1/ingress/vip/check",
+              "Check that an address is free and in the node's LAN")
+          .body(FloatingAddress.class)
+          .returns(ProbeResponse.Address.class);
 
   // Storage
   public static final ApiEndpoint<NoBody, DockerVolumes> LIST_DOCKER_VOLUMES =
@@ -200,6 +213,29 @@ public final class AgentEndpoints {
       declare("POST", "/v1/uploads", "Write a piece of an upload, or check whether it exists")
           .body(AgentUploadRequest.class)
           .returns(UploadResult.class);
+
+  // Backups
+
+  public static final ApiEndpoint<RepositoryQuery, RepositoryQuery.Found> CHECK_REPOSITORY =
+      declare("POST", "/v1/repository/check", "Open the backup repository")
+          .body(RepositoryQuery.class)
+          .returns(RepositoryQuery.Found.class);
+  public static final ApiEndpoint<RepositoryQuery, NoBody> CREATE_REPOSITORY =
+      declare("POST", "/v1/repository", "Create the backup repository")
+          .body(RepositoryQuery.class)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<RepositoryQuery, BackupList> LIST_BACKUPS =
+      declare("POST", "/v1/repository/backups", "List the complete backups")
+          .body(RepositoryQuery.class)
+          .returnsLarge(BackupList.class);
+  public static final ApiEndpoint<RepositoryQuery, BackupFiles> LIST_SNAPSHOT_FILES =
+      declare("POST", "/v1/repository/files", "List a directory in a snapshot, with names as paths")
+          .body(RepositoryQuery.class)
+          .returnsLarge(BackupFiles.class);
+  public static final ApiEndpoint<RepositoryQuery, byte[]> READ_SNAPSHOT_FILE =
+      declare("POST", "/v1/repository/content", "Read a file in a snapshot")
+          .body(RepositoryQuery.class)
+          .downloads();
 
   // Joining. JOIN_HELLO and JOIN_POLL are the only endpoints for unauthenticated clients.
   public static final ApiEndpoint<JoinHello, JoinChallenge> JOIN_HELLO =
@@ -238,6 +274,13 @@ public final class AgentEndpoints {
   // The manager serves these on its socket, for the agent of its node.
   public static final ApiEndpoint<NoBody, ManagerHealth> GET_MANAGER_HEALTH =
       declare("GET", "/v1/manager-health", "Get the manager's health").returns(ManagerHealth.class);
+  public static final ApiEndpoint<NoBody, BackupManifest.Export> EXPORT_DOCUMENTS =
+      declare(
+              "GET",
+              "/v1/backup-export",
+              "Get the documents of the cluster, or of a stack's revision")
+          .parameters(STACK, ApiParameters.STACK_REVISION)
+          .returnsLarge(BackupManifest.Export.class);
   public static final ApiEndpoint<ForwardedJoin.Hello, JoinChallenge> FORWARD_JOIN_HELLO =
       declare("POST", "/v1/join-requests/hello", "Prove the join key to a joining node")
           .body(ForwardedJoin.Hello.class)

@@ -100,7 +100,7 @@ public final class StackInspector {
             .collect(Collectors.toSet());
     unstable.retainAll(watched);
     Predicate<SwarmStackService> needsTasks =
-        isAnyNodeNotReady(nodes)
+        isAnyNodeNotReady(nodes) || isAnyNodeInactive(nodes)
             ? service -> true
             : service -> mayBeMiscounted(service) || watched.contains(service.id());
     return Stream.concat(
@@ -115,6 +115,12 @@ public final class StackInspector {
 
   private static boolean mayBeMiscounted(SwarmStackService service) {
     return !service.status().isHealthy() || service.isGlobal();
+  }
+
+  private static boolean isAnyNodeInactive(JsonNode nodes) {
+    return nodes
+        .valueStream()
+        .anyMatch(node -> !node.at("/Spec/Availability").asText("active").equals("active"));
   }
 
   private static boolean isAnyNodeNotReady(JsonNode nodes) {
@@ -134,7 +140,9 @@ public final class StackInspector {
     }
     TaskErrors errors = new TaskErrors(tasks, nodes, registryResults);
     TaskSlots slots = new TaskSlots(tasks);
-    return services.stream().map(service -> withTaskDetails(service, slots, errors));
+    return services.stream()
+        .map(service -> withTaskDetails(service, slots, errors))
+        .map(service -> isAnyNodeInactive(nodes) ? service.withPlacement(slots) : service);
   }
 
   private DockerApiResponse tasks(List<SwarmStackService> services, long deadline) {

@@ -78,7 +78,8 @@ public record SwarmStackService(
         time(service.at("/UpdateStatus/StartedAt")),
         Optional.empty(),
         LocalDataPlacement.pinnedTo(spec),
-        ingressNames(spec));
+        ingressNames(spec),
+        Optional.empty());
   }
 
   private static Optional<SortedSet<String>> ingressNames(JsonNode spec) {
@@ -224,7 +225,37 @@ public record SwarmStackService(
     ObjectNode task = copySpec.putObject("TaskTemplate");
     task.set("ContainerSpec", containerSpec());
     task.set("RestartPolicy", spec.path("TaskTemplate").path("RestartPolicy"));
+    task.set("Placement", spec.at("/TaskTemplate/Placement"));
+    copySpec.set("UpdateConfig", spec.path("UpdateConfig"));
+    copySpec.set("EndpointSpec", spec.path("EndpointSpec"));
     return new SwarmStackService(stack, name, status, copy);
+  }
+
+  /** Returns the service with the nodes of its running tasks. */
+  SwarmStackService withPlacement(TaskSlots slots) {
+    JsonNode spec = json.path("Spec");
+    JsonNode placement = spec.at("/TaskTemplate/Placement");
+    boolean staysUp =
+        status
+            .replicas()
+            .filter(
+                count -> count > 1 || spec.at("/UpdateConfig/Order").asText().equals("start-first"))
+            .isPresent();
+    boolean isLimitedPerNode =
+        placement.path("MaxReplicas").asInt() > 0
+            || spec.at("/EndpointSpec/Ports").findValuesAsText("PublishMode").contains("host");
+    List<String> constraints =
+        placement.path("Constraints").valueStream().map(JsonNode::asText).toList();
+    return with(
+        status.toBuilder()
+            .placement(
+                Optional.of(
+                    new ServiceStatus.Placement(
+                        slots.nodes(this, true),
+                        slots.nodes(this, false),
+                        staysUp && !isLimitedPerNode && !canComplete(),
+                        constraints)))
+            .build());
   }
 
   /** Returns swarm's message about the last update. */

@@ -8,10 +8,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
+import org.personalcontainers.core.status.SwarmNodeId;
 
 /**
  * Counts a service's tasks by slot: a replica number, or a node for a global service. Swarm counts
@@ -107,6 +109,13 @@ final class TaskSlots {
     return tasksOf(service).stream()
         .filter(task -> hasState(task, "failed") || isComplete(task))
         .anyMatch(task -> TaskErrors.time(task).isAfter(cutoff));
+  }
+
+  SortedSet<SwarmNodeId> nodes(SwarmStackService service, boolean withStopping) {
+    return tasksOf(service).stream()
+        .filter(task -> isRunning(task) && (withStopping || isActive(task)))
+        .map(task -> new SwarmNodeId(task.path("NodeID").asText()))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private List<JsonNode> tasksOf(SwarmStackService service) {

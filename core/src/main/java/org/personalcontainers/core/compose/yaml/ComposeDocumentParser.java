@@ -29,6 +29,7 @@ final class ComposeDocumentParser {
 
   ComposeFile parse(YamlNode.Mapping document, VariableValues values) {
     ComposeNode root = new ComposeNode(KeyPath.ROOT, document);
+    root.children("volumes").forEach(volume -> VolumeDefinitionCheck.check(volume, diagnostics));
     return new ComposeFile(
         document,
         services(root),

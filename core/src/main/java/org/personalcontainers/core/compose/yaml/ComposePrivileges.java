@@ -187,13 +187,22 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   /** Docker reuses an existing volume with the options that it was created with. */
   private Optional<String> volume(ComposeNode volume) {
     String key = volume.path().last();
-    if (volume.child("driver_opts").isPresent()
-        || !text(volume, "driver").orElse("local").equals("local")) {
+    if (VolumeMount.hasDriver(volume) && !isBlockVolume(volume)) {
       return Optional.of(key + " has a driver or driver_opts, which can mount any host path");
     }
     return isExternal(volume) || hasForeignName(volume)
         ? Optional.of(key + " is external, or its name does not start with " + stack + "_")
         : Optional.empty();
+  }
+
+  /** The name of the volume determines whose data it binds. */
+  private static boolean isBlockVolume(ComposeNode volume) {
+    return volume.child("driver").isEmpty()
+        && text(volume, "name")
+            .filter(name -> name.endsWith(VolumeMount.BLOCK_SUFFIX))
+            .flatMap(name -> NamedVolumes.blockName(name.substring(0, name.lastIndexOf('.'))))
+            .map(VolumeRewriter::options)
+            .equals(Optional.of(ComposeLabels.of(volume.child("driver_opts"))));
   }
 
   private Stream<String> network(ComposeNode root, ResourceName key) {

@@ -148,9 +148,23 @@ final class ComposeRenderer {
    */
   private static String describeDependencies(YamlNode.Mapping document, ComposeService service) {
     return printSection(document, "networks", StackNetworks.used(service))
-        + printSection(document, "volumes", volumes(service))
+        + printSection(withoutSizes(document), "volumes", volumes(service))
         + describeGrants(document, "configs", service.references().configs())
         + describeGrants(document, "secrets", service.references().secrets());
+  }
+
+  /** A new size limit does not restart the services. */
+  private static YamlNode.Mapping withoutSizes(YamlNode.Mapping document) {
+    return YamlTreeEdits.update(
+        document,
+        "volumes",
+        all -> {
+          YamlNode.Mapping result = all;
+          for (String key : all.byKey().keySet()) {
+            result = YamlTreeEdits.withoutSetting(result, key, VolumeMount.SIZE_KEY);
+          }
+          return result;
+        });
   }
 
   private static Set<ResourceName> volumes(ComposeService service) {

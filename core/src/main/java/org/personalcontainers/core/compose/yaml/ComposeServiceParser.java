@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
@@ -61,6 +62,8 @@ final class ComposeServiceParser {
     Optional<String> image = image(node, entry);
     traefik.check(node);
     new AutoUpdateLabelCheck(diagnostics).check(node, image);
+    node.child("labels").ifPresent(this::checkBackupLabels);
+    node.descendant("deploy", "labels").ifPresent(this::checkBackupLabels);
     restart.check(node);
     ComposeService.Resources resources =
         new ComposeService.Resources(
@@ -238,6 +241,14 @@ final class ComposeServiceParser {
             "use no, always, unless-stopped or on-failure:3");
       }
       return text;
+    }
+  }
+
+  private void checkBackupLabels(ComposeNode labels) {
+    try {
+      BackupLabels.of(ComposeLabels.of(Optional.of(labels)), "");
+    } catch (InvalidValueException invalid) {
+      diagnostics.reject(labels.path(), labels.tree(), invalid.problem(), invalid.remedy());
     }
   }
 }

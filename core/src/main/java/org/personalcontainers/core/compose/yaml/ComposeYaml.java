@@ -72,9 +72,15 @@ public final class ComposeYaml {
     YamlNode.Mapping routed =
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
             .translate(OnlyIfFilter.apply(document), all);
+    YamlNode.Mapping translated = translate(routed, diagnostics);
+    boolean isolated =
+        new ComposeNode(KeyPath.ROOT, tree)
+            .child(StackIsolation.KEY)
+            .filter(it -> it.hasText("true"))
+            .isPresent();
     ComposeFile file =
         new ComposeDocumentParser(interpolator, diagnostics)
-            .parse(translate(routed, diagnostics), all);
+            .parse(isolated ? StackIsolation.apply(translated) : translated, all);
     StackExtensions.validate(tree, normalizer, diagnostics);
     interpolator.reportMissing(all.byName().keySet());
     return problems.isEmpty()
@@ -176,7 +182,7 @@ public final class ComposeYaml {
             YamlTreeEdits.update(service, "deploy", deploy -> addConstraint(deploy, constraint)));
   }
 
-  private static YamlNode.Mapping addConstraint(YamlNode.Mapping deploy, String constraint) {
+  static YamlNode.Mapping addConstraint(YamlNode.Mapping deploy, String constraint) {
     return YamlTreeEdits.update(
         deploy,
         "placement",

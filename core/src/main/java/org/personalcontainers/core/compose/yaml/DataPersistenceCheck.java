@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ServiceMount;
 
-/** Warns about data that a service can lose, and about databases on the shared volume. */
+/** Warns about data that a service can lose. */
 record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
   private static final String SHARED_VOLUME = "/opt/docker";
 
@@ -55,10 +55,7 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
       case ServiceMount.Volume(var volume, _) when volume.isEmpty() ->
           diagnostics.warn(
               node, "this volume is anonymous and is deleted with its container", remedy);
-      case ServiceMount.LocalBind _ -> database.ifPresent(found -> warnShared(node, found, remedy));
-      case ServiceMount.HostBind(String source, _) when isShared(source) ->
-          database.ifPresent(found -> warnShared(node, found, remedy));
-      case ServiceMount.HostBind(String source, _) when !constrained ->
+      case ServiceMount.HostBind(String source, _) when !constrained && !isShared(source) ->
           database.ifPresent(
               found ->
                   diagnostics.warn(
@@ -72,15 +69,6 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
 
   private static boolean isShared(String source) {
     return (source + "/").startsWith(SHARED_VOLUME + "/");
-  }
-
-  private void warnShared(ComposeNode node, Database database, String remedy) {
-    diagnostics.warn(
-        node,
-        database.name()
-            + " stores its data on the shared volume, where a database is slow and can be"
-            + " corrupted",
-        remedy);
   }
 
   /**
@@ -99,13 +87,23 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
     }
   }
 
+  /** Returns the name of the database that keeps its data in this mount. */
+  static Optional<String> databaseIn(String image, String target) {
+    return database(image).filter(found -> found.storesDataIn(target)).map(Database::name);
+  }
+
   private static Optional<Database> database(ComposeNode service) {
-    String image = service.child("image").flatMap(ComposeNode::text).orElse("");
+    return service
+        .child("image")
+        .flatMap(ComposeNode::text)
+        .flatMap(DataPersistenceCheck::database);
+  }
+
+  private static Optional<Database> database(String image) {
     return DATABASES.stream().filter(known -> known.image().matcher(image).matches()).findFirst();
   }
 
   private static String useNamedVolume(ComposeNode service, String target) {
-    return "use a named volume, such as %s-data:%s, which stays with the service on one node"
-        .formatted(service.path().last(), target);
+    return "use a named volume, such as %s-data:%s".formatted(service.path().last(), target);
   }
 }

@@ -104,9 +104,12 @@ public final class LocalBindRewriter {
     SortedSet<ResourceName> configs = new TreeSet<>(service.references().configs());
     List<ServiceMount> mounts = new ArrayList<>();
     for (ServiceMount mount : service.resources().mounts()) {
-      if (mount instanceof ServiceMount.LocalBind bind
-          && replacements.get(bind.source()) instanceof Replacement.Config config) {
-        configs.add(config.key());
+      if (mount instanceof ServiceMount.LocalBind bind) {
+        switch (Objects.requireNonNull(replacements.get(bind.source()))) {
+          case Replacement.Config config -> configs.add(config.key());
+          case Replacement.NodePath(HostPath path) ->
+              mounts.add(new ServiceMount.HostBind(path.value(), bind.target()));
+        }
       } else {
         mounts.add(mount);
       }
@@ -168,8 +171,7 @@ public final class LocalBindRewriter {
         : grant;
   }
 
-  private static YamlNode.Mapping withList(
-      YamlNode.Mapping tree, String key, List<YamlNode> items) {
+  static YamlNode.Mapping withList(YamlNode.Mapping tree, String key, List<YamlNode> items) {
     return items.isEmpty()
         ? YamlTreeEdits.without(tree, key)
         : YamlTreeEdits.with(

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.compose.yaml;
 
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -9,69 +10,126 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.ResourceName;
-import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.StorageKind;
+import org.personalcontainers.core.compose.VolumeLocation;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /**
- * The named volumes of a compose file that exist on one node only, and the service label that pins
- * a service to that node. The agent turns the label into a placement constraint, because only it
- * knows the node's host name as swarm compares it.
+ * The named volumes of a compose file that one node has at a time, and the service label that pins
+ * a service to the node of its local volumes. The agent turns the label into a placement
+ * constraint, because only it knows the node's host name as swarm compares it.
  */
 public final class NamedVolumes {
   public static final String NODE_LABEL = "org.personalcontainers.node";
 
   private NamedVolumes() {}
 
-  /**
-   * Returns the Docker names of the node-local volumes of each service that has any. Omits a
-   * service that must run on several nodes, which has a separate volume on each of them.
-   */
-  public static SortedMap<ServiceName, SortedSet<String>> byService(
-      ComposeFile file, StackName stack) {
-    SortedMap<ServiceName, SortedSet<String>> volumes = new TreeMap<>();
-    for (ComposeService service : file.services().values()) {
-      SortedSet<String> names =
-          service.resources().mounts().stream()
-              .flatMap(
-                  mount ->
-                      mount instanceof ServiceMount.Volume(var key, _)
-                          ? key.flatMap(found -> localName(file, stack, found)).stream()
-                          : Stream.empty())
-              .collect(Collectors.toCollection(TreeSet::new));
-      if (!names.isEmpty() && !ComposeYaml.needsSeveralNodes(file, service)) {
-        volumes.put(service.name(), names);
-      }
+  /** Services that must run on the same node, and their mounts of the volumes that cause this. */
+  public record Group(List<VolumeMount> mounts) {
+    public SortedSet<ServiceName> services() {
+      return mounts.stream()
+          .map(mount -> mount.service().name())
+          .collect(Collectors.toCollection(TreeSet::new));
     }
-    return volumes;
+
+    public SortedSet<String> volumes(StorageKind kind) {
+      return mounts.stream()
+          .filter(mount -> mount.kind() == kind)
+          .map(VolumeMount::volume)
+          .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Omits the constraints that make a service follow its block volumes. */
+    public List<String> constraints() {
+      return mounts.stream()
+          .flatMap(mount -> mount.service().metadata().constraints().stream())
+          .filter(constraint -> !constraint.contains(BlockVolumeName.LABEL_PREFIX))
+          .distinct()
+          .toList();
+    }
+
+    private boolean isLinkedTo(VolumeMount other) {
+      return mounts.stream()
+          .anyMatch(
+              mount ->
+                  mount.volume().equals(other.volume())
+                      || mount.service().name().equals(other.service().name()));
+    }
   }
 
-  /** A volume with a driver or options can be shared. A templated name differs for each task. */
-  private static Optional<String> localName(ComposeFile file, StackName stack, ResourceName key) {
-    ComposeNode volume =
-        new ComposeNode(KeyPath.ROOT, file.document())
-            .descendant("volumes", key.value())
-            .orElse(new ComposeNode(KeyPath.ROOT, YamlTreeEdits.empty(file.document().position())));
-    boolean local =
-        volume.child("driver").flatMap(ComposeNode::text).orElse("local").equals("local")
-            && volume.child("driver_opts").isEmpty();
-    boolean external = volume.child("external").filter(node -> !node.hasText("false")).isPresent();
-    String name =
-        volume
-            .child("name")
-            .or(() -> volume.descendant("external", "name"))
-            .flatMap(ComposeNode::text)
-            .orElse(external ? key.value() : stack + "_" + key);
-    return Optional.of(name).filter(_ -> local && !name.contains("{{"));
+  /** Groups the mounts that have a volume or a service in common, directly or indirectly. */
+  public static List<Group> groups(List<VolumeMount> mounts) {
+    List<Group> groups = new ArrayList<>();
+    for (VolumeMount mount : mounts) {
+      List<Group> linked = groups.stream().filter(group -> group.isLinkedTo(mount)).toList();
+      groups.removeIf(group -> group.isLinkedTo(mount));
+      groups.add(
+          new Group(
+              Stream.concat(
+                      linked.stream().flatMap(group -> group.mounts().stream()), Stream.of(mount))
+                  .toList()));
+    }
+    return groups;
+  }
+
+  /**
+   * Returns whether the mount ties its service to the node of a local volume. A service that must
+   * run on several nodes has a separate volume on each of them.
+   */
+  public static boolean needsPin(ComposeFile file, VolumeMount mount) {
+    return mount.kind() == StorageKind.LOCAL
+        && mount.definition() != VolumeMount.Definition.CUSTOM
+        && !ComposeYaml.needsSeveralNodes(file, mount.service());
+  }
+
+  /** Returns empty if a block volume cannot have this name. */
+  public static Optional<BlockVolumeName> blockName(String volume) {
+    try {
+      return Optional.of(new BlockVolumeName(volume));
+    } catch (InvalidValueException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the block volumes of a rendered file. They stay on the node of a pinned service. */
+  public static List<BlockVolumeGroup> blockGroups(RenderedStack rendered, StackName stack) {
+    if (!rendered.compose().contains(BlockVolumeName.LABEL_PREFIX)) {
+      return List.of();
+    }
+    List<VolumeMount> mounts =
+        mounts(rendered, stack).stream()
+            .filter(mount -> mount.kind() == StorageKind.BLOCK)
+            .toList();
+    List<BlockVolumeGroup> all = new ArrayList<>();
+    for (Group group : groups(mounts)) {
+      SortedMap<BlockVolumeName, Long> limits = new TreeMap<>();
+      SortedSet<String> constraints = new TreeSet<>(group.constraints());
+      for (VolumeMount mount : group.mounts()) {
+        limits.merge(
+            new BlockVolumeName(mount.volume()),
+            mount.limitBytes().orElse(BlockVolumeGroup.DEFAULT_LIMIT_BYTES),
+            Math::max);
+        node(mount.service()).ifPresent(node -> constraints.add("node.hostname == " + node));
+      }
+      all.add(new BlockVolumeGroup(limits, group.services(), List.copyOf(constraints)));
+    }
+    return all;
+  }
+
+  /** Returns the mounts of a rendered file, or none if this version cannot parse it. */
+  public static List<VolumeMount> mounts(RenderedStack rendered, StackName stack) {
+    return RenderedServices.parse(rendered.compose())
+        .map(parsed -> VolumeMount.all(parsed.file(), stack))
+        .orElse(List.of());
   }
 
   /** Returns the file with the node label on the given services, and on no other service. */
@@ -122,20 +180,12 @@ public final class NamedVolumes {
 
   /** Returns the node of each pinned volume, by its Docker name. */
   public static SortedMap<String, NodeName> pins(RenderedStack rendered, StackName stack) {
-    if (!(hasPins(rendered)
-        && ComposeYaml.parse("stack", rendered.compose(), VariableValues.NONE)
-            instanceof ComposeParseResult.Parsed(ComposeFile file, _))) {
-      return Collections.emptySortedMap();
-    }
     SortedMap<String, NodeName> pins = new TreeMap<>();
-    SortedMap<ServiceName, SortedSet<String>> volumes = byService(file, stack);
-    for (ComposeService service : file.services().values()) {
-      node(service)
-          .ifPresent(
-              node ->
-                  volumes
-                      .getOrDefault(service.name(), Collections.emptySortedSet())
-                      .forEach(name -> pins.put(name, node)));
+    for (VolumeMount mount : mounts(rendered, stack)) {
+      mount
+          .location()
+          .flatMap(VolumeLocation::node)
+          .ifPresent(node -> pins.put(mount.volume(), node));
     }
     return pins;
   }

@@ -127,6 +127,12 @@ public record RenderedServices(ComposeFile file) {
             mount -> mount instanceof ServiceMount.Volume volume && volume.volume().isPresent());
   }
 
+  public SortedMap<String, String> environment(ServiceName service) {
+    return ComposeLabels.of(
+        new ComposeNode(KeyPath.ROOT, file.document())
+            .descendant("services", service.value(), "environment"));
+  }
+
   public SortedMap<ServiceName, String> images() {
     SortedMap<ServiceName, String> images = new TreeMap<>();
     file.services().forEach((name, service) -> images.put(name, service.image()));

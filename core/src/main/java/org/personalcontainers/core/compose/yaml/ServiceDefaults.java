@@ -5,6 +5,8 @@ import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServicePort;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /**
@@ -83,7 +85,7 @@ final class ServiceDefaults {
     }
     YamlNode.Mapping withRollback =
         YamlTreeEdits.update(
-            withDelay,
+            usesBlockVolume(deploy) ? withUnlimitedAttempts(withDelay) : withDelay,
             "update_config",
             update -> YamlTreeEdits.withDefault(update, "failure_action", "rollback"));
     return canStartFirst(deploy, parsed)
@@ -92,6 +94,20 @@ final class ServiceDefaults {
             "update_config",
             update -> YamlTreeEdits.withDefault(update, "order", "start-first"))
         : withRollback;
+  }
+
+  private static boolean usesBlockVolume(YamlNode.Mapping deploy) {
+    return new ComposeNode(KeyPath.ROOT, deploy)
+        .descendant("placement", "constraints").stream()
+            .flatMap(constraints -> constraints.items().stream())
+            .flatMap(constraint -> constraint.text().stream())
+            .anyMatch(constraint -> constraint.contains(BlockVolumeName.LABEL_PREFIX));
+  }
+
+  /** After a boot, tasks fail until their volume is mounted, and would use up all attempts. */
+  private static YamlNode.Mapping withUnlimitedAttempts(YamlNode.Mapping deploy) {
+    return YamlTreeEdits.update(
+        deploy, POLICY, policy -> YamlTreeEdits.without(policy, "max_attempts"));
   }
 
   private static boolean isJob(YamlNode.Mapping deploy) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.AlertsSpec;
+import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FailoverSpec;
@@ -44,6 +45,8 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
       KEYS.section("ingress", IngressParser.KEYS, ClusterSpec::ingress, "{domain: example.org}");
   private static final SpecSection.Nested ALERTS =
       KEYS.optionalSection("alerts", AlertsParser.KEYS, ClusterSpec::alerts, AlertsParser.EXAMPLE);
+  private static final SpecSection.Nested BACKUP =
+      KEYS.optionalSection("backup", BackupParser.KEYS, ClusterSpec::backup, BackupParser.EXAMPLE);
   static final String STACKS =
       KEYS.collection("stacks", StacksParser.KEYS.byName(), ClusterSpec::stacks);
 
@@ -58,8 +61,9 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
         root.read(STORAGE).flatMap(new StorageParser(context, nodes)::parse);
     Optional<FailoverSpec> failover = root.read(FAILOVER).flatMap(FailoverParser::parse);
     Optional<IngressSpec> ingress =
-        root.read(INGRESS).map(new IngressParser(context, nodes)::parse);
+        root.read(INGRESS).map(new IngressParser(context, nodes, networks)::parse);
     Optional<AlertsSpec> alerts = root.readIfPresent(ALERTS).map(new AlertsParser(context)::parse);
+    Optional<BackupSpec> backup = root.readIfPresent(BACKUP).flatMap(BackupParser::parse);
     SortedMap<StackName, StackSpec> stacks = new StacksParser(context).parse(root);
     if (!context.isEmpty()) {
       return new ClusterSpecResult.Invalid(context.problems());
@@ -75,6 +79,7 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
             failover.orElseThrow(),
             ingress.orElseThrow(),
             alerts,
+            backup,
             stacks);
     return new ClusterSpecResult.Valid(spec, context.origins());
   }

@@ -12,12 +12,14 @@ import org.personalcontainers.core.spec.CaCertificate;
 import org.personalcontainers.core.spec.DnsSpec;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.EmailAddress;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IngressSpec.Acme;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
 import org.personalcontainers.core.spec.IngressSpec.NodeSelection;
 import org.personalcontainers.core.spec.IngressSpec.Ui;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SpellingSuggester;
 import org.personalcontainers.core.spec.tree.KeyPath;
@@ -26,7 +28,8 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 
 /** Parses the {@code ingress} section. */
-record IngressParser(ParseContext context, PartialNodeSpecs nodes) {
+record IngressParser(
+    ParseContext context, PartialNodeSpecs nodes, List<PartialNetworkSpec> networks) {
   private static final String LETS_ENCRYPT = "letsencrypt";
   private static final String LETS_ENCRYPT_STAGING = "letsencrypt-staging";
   private static final int MAX_URL_LENGTH = 500;
@@ -45,6 +48,8 @@ record IngressParser(ParseContext context, PartialNodeSpecs nodes) {
               ScalarTypes.custom("all", IngressParser::all).printedAs(IngressParser::formatNodes),
               IngressSpec::nodes)
           .orDefault(IngressSpec.DEFAULT.nodes(), "every node accepts requests");
+  private static final SpecKey<IpAddress> VIP =
+      KEYS.optionalKey("vip", ScalarTypes.custom("192.168.1.10", IpAddress::new), IngressSpec::vip);
   private static final SpecKey<Acme> ACME =
       KEYS.key(
               "acme",
@@ -81,6 +86,12 @@ record IngressParser(ParseContext context, PartialNodeSpecs nodes) {
     spec.domain(domain);
     spec.email(fields.read(EMAIL));
     ingressNodes(fields).ifPresent(spec::nodes);
+    Optional<IpAddress> vip = fields.read(VIP);
+    spec.vip(vip);
+    vip.flatMap(this::vipProblem)
+        .ifPresent(
+            problem ->
+                context.add(fields.path(VIP), vip.get() + " " + problem, FloatingAddress.REMEDY));
     fields.read(ACME).ifPresent(spec::acme);
     Optional<Challenge> challenge = fields.read(CHALLENGE);
     challenge.ifPresent(spec::challenge);
@@ -89,6 +100,23 @@ record IngressParser(ParseContext context, PartialNodeSpecs nodes) {
     spec.internal(fields.readIfPresent(INTERNAL).flatMap(InternalIngressParser::parse));
     fields.read(UI).filter(ui -> ui != Ui.OFF && canServe(ui, domain, fields)).ifPresent(spec::ui);
     return spec.build();
+  }
+
+  private Optional<String> vipProblem(IpAddress vip) {
+    if (!vip.isIpv4()) {
+      return Optional.of("is not an IPv4 address");
+    }
+    for (PartialNetworkSpec network : networks) {
+      if (network instanceof PartialNetworkSpec.Macvlan lan
+          && (lan.pool().filter(pool -> pool.contains(vip)).isPresent()
+              || lan.addresses().containsValue(vip))) {
+        return Optional.of("is reserved for the containers of " + lan.path());
+      }
+    }
+    return nodes.nodes().stream()
+        .filter(node -> node.address().equals(Optional.of(vip)))
+        .findFirst()
+        .map(node -> "is the address of " + node.path());
   }
 
   private boolean canServe(Ui ui, Optional<DomainName> domain, MappingReader fields) {

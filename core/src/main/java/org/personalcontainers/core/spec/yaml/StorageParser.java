@@ -1,11 +1,13 @@
 package org.personalcontainers.core.spec.yaml;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.StorageSpec.Driver;
 import org.personalcontainers.core.spec.VolumeName;
@@ -18,7 +20,7 @@ import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 
 /**
  * Parses the {@code storage} section. The volume "docker" is added unless another one is mounted in
- * its place.
+ * its place, and {@code block_volumes: true} adds the block store unless it is listed.
  */
 record StorageParser(ParseContext context, PartialNodeSpecs nodes) {
   static final SpecSection<StorageSpec> KEYS = new SpecSection<>();
@@ -27,6 +29,8 @@ record StorageParser(ParseContext context, PartialNodeSpecs nodes) {
       KEYS.key("driver", ScalarTypes.oneOf(Driver.values()), StorageSpec::driver);
   private static final SpecKey<Boolean> TLS =
       KEYS.optionalKey("tls", ScalarTypes.bool(), StorageSpec::tls);
+  private static final SpecKey<Boolean> BLOCK_VOLUMES =
+      KEYS.optionalKey("block_volumes", ScalarTypes.bool(), StorageSpec::blockVolumes);
   private static final String VOLUMES =
       KEYS.collection("volumes", VolumeParser.KEYS.byName(), StorageSpec::volumes);
 
@@ -37,21 +41,30 @@ record StorageParser(ParseContext context, PartialNodeSpecs nodes) {
     Optional<Driver> driver = driver(storage);
     driver.filter(Driver.GLUSTER::equals).ifPresent(_ -> rejectIpv6());
     Optional<Boolean> tls = storage.read(TLS);
+    Optional<Boolean> blockVolumes = storage.read(BLOCK_VOLUMES);
     VolumeParser volumeParser = new VolumeParser(context, nodes, driver);
     Optional<YamlNode.Mapping> mapping =
         storage.mapping(VOLUMES, "volumes: {docker: {mount: /opt/docker}}");
     List<PartialVolumeSpec> parsed =
         mapping.map(volumes -> withDocker(storage, volumes)).orElse(Map.of()).values().stream()
             .flatMap(entry -> volumeParser.parse(storage.path(VOLUMES), entry).stream())
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
     if (parsed.size() > MAX_VOLUMES) {
       context.add(storage.path(VOLUMES), "more than " + MAX_VOLUMES + " volumes", "remove some");
     } else {
       new ReplicaValidator(context, nodes, driver).validate(parsed);
+      if (blockVolumes.orElse(false)
+          && context.isEmpty()
+          && driver.equals(Optional.of(Driver.GLUSTER))) {
+        Optional.of(new StorageSpec(Driver.GLUSTER, specs(parsed)))
+            .filter(listed -> !listed.hasBlockStore())
+            .flatMap(StorageSpec::defaultVolume)
+            .ifPresent(model -> parsed.add(volumeParser.blockStore(storage.path(VOLUMES), model)));
+      }
       new VolumePathValidator(context).validate(parsed);
     }
     return context.isEmpty() && driver.isPresent()
-        ? Optional.of(new StorageSpec(driver.get(), specs(parsed), tls))
+        ? Optional.of(new StorageSpec(driver.get(), specs(parsed), tls, blockVolumes))
         : Optional.empty();
   }
 

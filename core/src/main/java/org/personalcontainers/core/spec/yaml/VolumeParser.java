@@ -3,7 +3,10 @@ package org.personalcontainers.core.spec.yaml;
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec.Driver;
@@ -79,12 +82,52 @@ record VolumeParser(ParseContext context, PartialNodeSpecs nodes, Optional<Drive
     return new PartialVolumeSpec(
         fields,
         name,
-        mount(fields, name, docker),
+        name.equals(Optional.of(BlockVolumeName.STORE))
+            ? storeMount(fields)
+            : mount(fields, name, docker),
         replicas(fields, replicaNodes),
         fields.read(BRICKS),
         tree(fields, docker),
         arbiter(fields),
         replicaNodes.orElse(List.of()));
+  }
+
+  /** Returns a block store with the same bricks as another volume. */
+  PartialVolumeSpec blockStore(KeyPath volumes, VolumeSpec model) {
+    KeyPath path = volumes.key(BlockVolumeName.STORE.value());
+    YamlNode.Mapping empty =
+        new YamlNode.Mapping(context.positionOf(volumes), Map.of(), YamlNode.Extent.COMPLETE);
+    MappingReader fields = new MappingReader(context, path, empty, KEYS.names());
+    Stream.of(REPLICAS.name(), BRICKS.name(), ARBITER.name(), NODES)
+        .forEach(key -> context.markDefault(path.key(key), "the same as volume " + model.name()));
+    return new PartialVolumeSpec(
+        fields,
+        Optional.of(BlockVolumeName.STORE),
+        storeMount(fields),
+        Optional.of(model.replicas()),
+        Optional.of(model.bricks()),
+        tree(fields, false),
+        model.arbiter(),
+        model.nodes());
+  }
+
+  /** The name is reserved, so that a volume with other files never becomes the block store. */
+  private Optional<HostPath> storeMount(MappingReader fields) {
+    Optional<HostPath> mount =
+        fields.read(MOUNT.orDefault(BlockVolumeName.STORE_MOUNT, "the block store"));
+    if (mount.filter(path -> !path.equals(BlockVolumeName.STORE_MOUNT)).isPresent()
+        || tree(fields, false).equals(Optional.of(VolumeSpec.Layout.STANDARD))) {
+      context.add(
+          fields.path(),
+          "this name is reserved for the volume that stores the block volumes, which has a fixed mount and tree",
+          "choose another name, or remove mount and tree to configure that volume");
+    } else if (driver.equals(Optional.of(Driver.LOCAL))) {
+      context.add(
+          fields.path(),
+          "the local driver does not support block volumes",
+          "remove the volume, or use storage: {driver: gluster}");
+    }
+    return mount;
   }
 
   private static Optional<HostPath> mount(

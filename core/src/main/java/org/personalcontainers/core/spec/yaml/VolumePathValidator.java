@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.tree.KeyPath;
@@ -35,6 +36,7 @@ record VolumePathValidator(ParseContext context) {
               "/var/lib/containerd",
               "/var/lib/glusterd",
               "/var/lib/personal-containers",
+              "/var/lib/personal-containers-storage",
               "/var/log",
               "/var/run",
               "/var/tmp")
@@ -56,7 +58,10 @@ record VolumePathValidator(ParseContext context) {
   private static Stream<PathUse> pathsOf(PartialVolumeSpec volume) {
     String name = volume.name().map(VolumeName::value).orElse("media");
     Optional<PathUse> mount =
-        volume.mount().map(path -> new PathUse(volume.path(), name, Purpose.MOUNT, path));
+        volume
+            .mount()
+            .filter(_ -> !name.equals(BlockVolumeName.STORE.value()))
+            .map(path -> new PathUse(volume.path(), name, Purpose.MOUNT, path));
     Optional<PathUse> bricks =
         volume.brickRoot().map(path -> new PathUse(volume.path(), name, Purpose.BRICKS, path));
     return Stream.concat(mount.stream(), bricks.stream());

@@ -7,12 +7,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
@@ -33,6 +35,7 @@ final class Disks {
   Optional<ContentHash> certificateBundle = Optional.empty();
 
   Optional<InternalIngress> internalIngress = Optional.empty();
+  Optional<FloatingAddress> vip = Optional.empty();
 
   SwarmState swarmState = new SwarmState.Outside();
   SortedMap<NetworkName, MacvlanNodeConfig> ranges =
@@ -41,6 +44,8 @@ final class Disks {
       SortedCopies.copy(new TreeMap<HostPath, SimMountUnit>());
   GlusterFiles gluster = GlusterFiles.NONE;
   List<JobReport> jobResults = List.of();
+  long closedGeneration;
+  BrickFence fence = BrickFence.NONE;
 
   /** The contents of the brick disk. */
   BrickFiles bricks = BrickFiles.NONE;
@@ -62,12 +67,15 @@ final class Disks {
     copy.glusterdUnit = glusterdUnit;
     copy.certificateBundle = certificateBundle;
     copy.internalIngress = internalIngress;
+    copy.vip = vip;
     copy.swarmState = swarmState;
     copy.ranges = ranges;
     copy.units = units;
     copy.storageTls = storageTls;
     copy.gluster = gluster;
     copy.jobResults = jobResults;
+    copy.closedGeneration = closedGeneration;
+    copy.fence = fence;
     copy.bricks = bricks;
     return copy;
   }

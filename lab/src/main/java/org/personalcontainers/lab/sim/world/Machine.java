@@ -22,6 +22,7 @@ public final class Machine {
   private final Dockerd dockerd;
   private final Glusterd glusterd;
   private final SimMounts mounts;
+  private final SimulatedBlockDevices blocks;
   private final DaemonStalls stalls;
   private final BrickDisk brickDisk;
   private Disks disks;
@@ -50,6 +51,7 @@ public final class Machine {
     this.dockerd = new Dockerd(world, this);
     this.glusterd = new Glusterd(world, this);
     this.mounts = new SimMounts(world, this);
+    this.blocks = new SimulatedBlockDevices(world, this);
     this.docker = new SimulatedDocker(world, this);
     this.gluster = new SimulatedGluster(world, this);
     this.host = new SimulatedHost(world, this, mounts);
@@ -89,6 +91,7 @@ public final class Machine {
     dockerd.kill();
     glusterd.kill();
     mounts.clear();
+    blocks.powerOff();
     host.powerOff();
     world.changed();
   }
@@ -117,6 +120,17 @@ public final class Machine {
       powerOff();
     }
     disks = Disks.asInstalled(name);
+    world.changed();
+  }
+
+  /** Replaces the system disk with a fresh installation and keeps the brick disk. */
+  public void wipeSystemDisk() {
+    if (isOn()) {
+      powerOff();
+    }
+    BrickFiles kept = disks.bricks;
+    disks = Disks.asInstalled(name);
+    disks.bricks = kept;
     world.changed();
   }
 
@@ -210,6 +224,18 @@ public final class Machine {
     world.changed();
   }
 
+  /** Causes an I/O error on every block volume of this machine. */
+  public void failBlockDevices() {
+    blocks.failDevices();
+    world.changed();
+  }
+
+  /** Deletes the rules of the fence from the kernel, as "nft flush ruleset" does. */
+  public void flushFence() {
+    blocks.flushRules();
+    world.changed();
+  }
+
   /** Returns the time spent in daemon calls since the last call. */
   public Duration takeElapsed() {
     Duration taken = Duration.ofMillis(elapsed);
@@ -227,6 +253,10 @@ public final class Machine {
 
   SimMounts mounts() {
     return mounts;
+  }
+
+  SimulatedBlockDevices blocks() {
+    return blocks;
   }
 
   DaemonStalls stalls() {
@@ -268,6 +298,7 @@ public final class Machine {
 
   void settleMounts() {
     mounts.settle();
+    blocks.settle();
   }
 
   boolean firewallAllows(IpAddress other) {

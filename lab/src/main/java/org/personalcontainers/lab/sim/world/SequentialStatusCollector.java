@@ -40,6 +40,7 @@ public final class SequentialStatusCollector {
         docker.version(),
         Optional.empty(),
         Optional.of(host.jobs()),
-        Optional.empty());
+        Optional.empty(),
+        host.blocks().status().ifKnown());
   }
 }

@@ -37,6 +37,10 @@ final class SimJobs {
           withBrickDisk();
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
       case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
+      case BackgroundJob.MeasureData(var location) -> world.stackFiles().measure(machine, location);
+      case BackgroundJob.AwaitUnused _, BackgroundJob.Backup _ -> new JobStatus.Succeeded("");
+      case BackgroundJob.CopyFiles copy -> world.stackFiles().copy(machine, copy.from(), copy.to());
+      case BackgroundJob.DeleteFiles(var location) -> world.stackFiles().delete(machine, location);
       case BackgroundJob.SetMountServers _ -> new JobStatus.Succeeded("");
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -201,6 +202,14 @@ final class SimMounts {
           .orElse(MountStatus.Health.DISCONNECTED);
     }
     return isSourceAvailable(unit) ? MountStatus.Health.RESPONSIVE : MountStatus.Health.DEAD;
+  }
+
+  /** A client that missed a change of the bricks still uses the former ones. */
+  boolean reachesQuorum(VolumeName name) {
+    return Stream.concat(
+            newest(name).stream(), Stream.ofNullable(machine.disks().gluster.volumes().get(name)))
+        .map(definition -> world.volumeData().health(machine, name, definition))
+        .anyMatch(MountStatus.Health.RESPONSIVE::equals);
   }
 
   private Optional<Definition> newest(VolumeName name) {

@@ -304,6 +304,12 @@ final class SimulatedDocker implements DockerDaemon {
     return submitToLeader("unpinning of " + service, _ -> SwarmDecision.done());
   }
 
+  /** The simulated swarm has no tasks. */
+  @Override
+  public DaemonResult replaceTasks(StackName stack, ServiceName service, long version) {
+    return submitToLeader("update of " + service, _ -> SwarmDecision.done());
+  }
+
   private Subnet pool(SwarmLeadership leadership) {
     return world.swarms().pool(leadership.state().id());
   }

@@ -9,14 +9,17 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
+import org.personalcontainers.core.port.BlockDevices;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.HostSystem;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -104,7 +107,8 @@ final class SimulatedHost implements HostSystem {
         disks.certificateBundle,
         disks.internalIngress.map(InternalIngressStatus::idle),
         Optional.of(macvlanRoutes),
-        Optional.of(disks.storageTls));
+        Optional.of(disks.storageTls),
+        disks.vip.map(config -> new HostStatus.Vip(config, true, false)));
   }
 
   /**
@@ -113,6 +117,11 @@ final class SimulatedHost implements HostSystem {
   @Override
   public Fact<MachineStatus> machine() {
     return unavailability().<Fact<MachineStatus>>map(Fact::unknown).orElse(Fact.known(healthy));
+  }
+
+  @Override
+  public BlockDevices blocks() {
+    return machine.blocks();
   }
 
   @Override
@@ -152,7 +161,7 @@ final class SimulatedHost implements HostSystem {
   }
 
   @Override
-  public DaemonResult startJob(JobId id, BackgroundJob job) {
+  public DaemonResult startJob(JobId id, BackgroundJob job, Optional<RepositoryAccess> repository) {
     return write("start of job " + id, () -> jobs.start(id, job));
   }
 
@@ -250,6 +259,11 @@ final class SimulatedHost implements HostSystem {
   @Override
   public DaemonResult configureInternalIngress(Optional<InternalIngress> config) {
     return write("internal ingress", () -> machine.disks().internalIngress = config);
+  }
+
+  @Override
+  public DaemonResult configureVip(Optional<FloatingAddress> config, boolean isNew) {
+    return write("floating address", () -> machine.disks().vip = config);
   }
 
   @Override

@@ -156,7 +156,10 @@ final class VolumeData {
     List<LiveBrick> live = new ArrayList<>();
     for (BrickEntry brickEntry : definition.bricks()) {
       Machine host = client.resolve(brickEntry.location().node());
-      if (host != null && world.glusterConnected(client, host)) {
+      if (host != null
+          && world.glusterConnected(client, host)
+          && host.blocks().admits(client)
+          && client.blocks().admits(host)) {
         serving(host, name, brickEntry, definition.id())
             .ifPresent(directory -> live.add(new LiveBrick(brickEntry, host, directory)));
       }

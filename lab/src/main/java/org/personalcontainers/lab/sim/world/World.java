@@ -20,9 +20,12 @@ public final class World {
   private final Timers timers = new Timers();
   private final TreeMap<NodeName, Machine> machines = new TreeMap<>();
   private final Set<Link> partitions = new HashSet<>();
+  private final Set<NodeName> storageExempt = new HashSet<>();
+  private final StackFiles stackFiles = new StackFiles(this);
   private final Swarms swarms = new Swarms(this);
   private final GlusterPools pools = new GlusterPools(this);
   private final VolumeData volumeData = new VolumeData(this);
+  private final BlockImages blockImages = new BlockImages(this);
   private long lastId;
   private long changes;
   private Settling settling = Settling.IDLE;
@@ -85,9 +88,19 @@ public final class World {
     changed();
   }
 
+  public StackFiles stackFiles() {
+    return stackFiles;
+  }
+
   public void reconnectAll() {
     partitions.clear();
+    storageExempt.clear();
     changed();
+  }
+
+  /** Lets the machine's Gluster traffic cross the partitions, until all of them end. */
+  public void exemptStorage(NodeName name) {
+    storageExempt.add(name);
   }
 
   /** Returns the volumes whose latest data is on no disk. The result must always be empty. */
@@ -106,12 +119,15 @@ public final class World {
   }
 
   boolean connected(Machine one, Machine other) {
+    return connected(one, other, partitions.isEmpty());
+  }
+
+  private boolean connected(Machine one, Machine other, boolean ignorePartitions) {
     return one == other
         ? one.isOn()
         : one.isOn()
             && other.isOn()
-            && (partitions.isEmpty()
-                || !partitions.contains(Link.between(one.name(), other.name())))
+            && (ignorePartitions || !partitions.contains(Link.between(one.name(), other.name())))
             && one.firewallAllows(other.address())
             && other.firewallAllows(one.address());
   }
@@ -120,7 +136,8 @@ public final class World {
   boolean glusterConnected(Machine one, Machine other) {
     StorageTlsStatus first = one.disks().storageTls;
     StorageTlsStatus second = other.disks().storageTls;
-    return connected(one, other)
+    boolean exempt = storageExempt.contains(one.name()) || storageExempt.contains(other.name());
+    return connected(one, other, partitions.isEmpty() || exempt)
         && first.mode() == second.mode()
         && (first.mode() == StorageTlsStatus.Mode.OFF
             || (trusts(first, second) && trusts(second, first)));
@@ -161,6 +178,10 @@ public final class World {
     return pools;
   }
 
+  public BlockImages blockImages() {
+    return blockImages;
+  }
+
   VolumeData volumeData() {
     return volumeData;
   }
@@ -198,5 +219,6 @@ public final class World {
       machines.values().forEach(Machine::settleMounts);
     } while (settling == Settling.AGAIN);
     settling = Settling.IDLE;
+    blockImages.check();
   }
 }

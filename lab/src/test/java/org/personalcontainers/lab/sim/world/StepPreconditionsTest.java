@@ -28,12 +28,14 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.MountStatus;
@@ -43,6 +45,7 @@ import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
@@ -65,7 +68,8 @@ class StepPreconditionsTest {
 
   /** Returns one step of each kind for pi1, none of which matches the actual state. */
   private static List<NodeStep> mismatchedSteps() {
-    return Stream.of(hostSteps(), membershipSteps(), clusterSteps(), poolSteps(), diskSteps())
+    return Stream.of(
+            hostSteps(), membershipSteps(), clusterSteps(), poolSteps(), diskSteps(), blockSteps())
         .flatMap(List::stream)
         .toList();
   }
@@ -83,6 +87,7 @@ class StepPreconditionsTest {
         new HostStep.SuspendMount(pi(1), DOCKER, MOUNT_POINT),
         new HostStep.InstallStorageCertificate(pi(1), "another-key", "pi1", new TreeSet<>()),
         new HostStep.SetStorageTls(pi(1), true),
+        new HostStep.ConfigureVip(pi(1), Optional.empty(), false),
         new HostStep.ConfigureInternalIngress(pi(1), Optional.empty()),
         new HostStep.InstallCertificates(pi(1), ContentHash.of(new byte[0])),
         new HostStep.SetDockerGid(pi(1), new GroupId(4242), Optional.empty()));
@@ -113,6 +118,7 @@ class StepPreconditionsTest {
         range("172.20.20.208"),
         new SwarmStep.DeployStack(pi(1), SWARM, BLOG, ContentHash.of(new byte[0])),
         new SwarmStep.RemoveStack(pi(1), SWARM, BLOG),
+        new SwarmStep.ReplaceTasks(pi(1), SWARM, BLOG, new ServiceName("web"), 1),
         new SwarmStep.UnpinService(pi(1), SWARM, BLOG, new ServiceName("web")));
   }
 
@@ -173,6 +179,15 @@ class StepPreconditionsTest {
         new StorageStep.CreateDirectories(pi(1), DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD));
   }
 
+  private static List<NodeStep> blockSteps() {
+    BlockVolumeName volume = new BlockVolumeName("blog_data");
+    return List.of(
+        new BlockStep.AttachVolume(pi(1), volume, 0, Optional.empty()),
+        new BlockStep.DetachVolume(pi(1), Optional.of(volume), 1),
+        new BlockStep.GrowVolume(pi(1), volume, 1, 1L << 30),
+        new BlockStep.WriteBrickFence(pi(1), BrickFence.NONE));
+  }
+
   @Test
   void coversEveryKindOfStep() {
     Set<Class<?>> kinds =
@@ -207,6 +222,8 @@ class StepPreconditionsTest {
     for (NodeStep step : mismatchedSteps()) {
       boolean expectsNothing =
           step instanceof HostStep
+              || step instanceof BlockStep.DetachVolume
+              || step instanceof BlockStep.WriteBrickFence
               || step instanceof SwarmStep.RestartDocker
               || step instanceof SwarmStep.RemoveMember
               || step instanceof SwarmStep.CreateMacvlanRange

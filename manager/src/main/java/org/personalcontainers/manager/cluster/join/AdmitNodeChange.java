@@ -138,9 +138,7 @@ record AdmitNodeChange(
                     && state.ledger().volumes().get(name) instanceof VolumeRecord.Created
                 ? volume.toBuilder().replicas(REPLICAS).build()
                 : volume);
-    return spec.toBuilder()
-        .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
-        .build();
+    return spec.toBuilder().storage(spec.storage().with(spec.storage().driver(), volumes)).build();
   }
 
   private RevisionList.Entry entry(ClusterState next) {

@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.ManagerSelection;
@@ -147,7 +148,7 @@ record AdoptedSpecBuilder(HandBuiltCluster cluster) {
     return subnet;
   }
 
-  /** A volume that no node mounts stays unmanaged. */
+  /** A volume that no node mounts stays unmanaged, as does one with the block store's name. */
   private StorageSpec storage(StorageSpec defaults) {
     SortedMap<VolumeName, VolumeSpec> volumes = new TreeMap<>();
     for (GlusterVolume volume : cluster.volumes().values()) {
@@ -173,6 +174,10 @@ record AdoptedSpecBuilder(HandBuiltCluster cluster) {
         .filter(
             mount -> mount.getValue().source().equals(new MountStatus.Source.Volume(volume.name())))
         .map(Map.Entry::getKey)
+        .filter(
+            path ->
+                !volume.name().equals(BlockVolumeName.STORE)
+                    || path.equals(BlockVolumeName.STORE_MOUNT))
         .min(Comparator.comparing(path -> !path.equals(VolumeSpec.DEFAULT_MOUNT)));
   }
 

@@ -32,6 +32,7 @@ import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.store.history.BlockStoreEditor;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.join.AdmissionDelivery;
@@ -189,7 +190,11 @@ public final class Bootstrapper {
     List<FileProblem> unknown =
         UnknownSettingCheck.find(draft.yaml(), draft.spec().stacks().values());
     if (unknown.isEmpty()) {
-      return draft;
+      ClusterState blank =
+          ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
+      return BlockStoreEditor.isMissing(deployStacks.apply(blank, draft.observations()).state())
+          ? BootstrapProposal.of(agent, Optional.of(BlockStoreEditor.enable(draft.yaml())), adopt)
+          : draft;
     }
     throw new BootstrapException(
         "cluster.yml contains unknown stack settings",

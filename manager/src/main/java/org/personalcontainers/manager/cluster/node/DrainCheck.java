@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
@@ -30,7 +31,10 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
     SwarmView swarm = context.lastPass().input().swarm().orElseThrow(() -> swarmUnavailable(node));
     DrainCheck drainCheck = new DrainCheck(context.state().spec(), swarm, node);
     drainCheck.check();
-    return drainCheck.stoppedServiceWarnings(context);
+    return Stream.concat(
+            drainCheck.stoppedServiceWarnings(context).stream(),
+            drainCheck.ingressWarning(context).stream())
+        .toList();
   }
 
   private static ApiException swarmUnavailable(NodeName node) {
@@ -88,6 +92,23 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
               }
             });
     return warnings;
+  }
+
+  private Optional<PlanResponse.Wait> ingressWarning(ApiContext context) {
+    return StackCatalogue.INGRESS_STACKS.stream()
+        .filter(stack -> context.state().stacks().get(stack) instanceof DesiredStack.Running)
+        .filter(_ -> spec.ingress().isIngressNode(node) && spec.ingress().vip().isEmpty())
+        .findFirst()
+        .map(
+            stack ->
+                new PlanResponse.Wait(
+                    PlanResponse.Kind.MANUAL_ACTION,
+                    PlanSubject.Kind.STACK.named(stack),
+                    node,
+                    "the ingress on %s stops; if your router forwards to it, all sites are unreachable"
+                        .formatted(node),
+                    Optional.of(
+                        "forward to another node, or to a floating address: pcctl cluster vip ADDRESS")));
   }
 
   private PlanResponse.Wait stopWarning(StackName stack, ServiceName service) {

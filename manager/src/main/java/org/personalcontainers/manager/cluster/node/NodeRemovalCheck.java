@@ -11,6 +11,7 @@ import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -19,6 +20,7 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.manager.cluster.join.AdmissionRevocation;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 
@@ -51,6 +53,20 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
     checkNotLast();
     checkNotLeader(self);
     checkVolumes();
+    checkBlockVolumes();
+  }
+
+  /** Their data is in the block store, but the node can write to them until it is released. */
+  private void checkBlockVolumes() {
+    List<BlockVolumeName> held = context.state().ledger().blocks().heldBy(node);
+    if (!held.isEmpty()) {
+      throw ApiException.conflict(
+          "cannot remove node %s: these block volumes are still attached to it: %s"
+              .formatted(node, NameListFormatter.format(held)),
+          ("to move them with their data, run: pcctl node drain %s; if their services can run only"
+                  + " on that node, change or stop their stacks")
+              .formatted(node));
+    }
   }
 
   void checkNotLast() {

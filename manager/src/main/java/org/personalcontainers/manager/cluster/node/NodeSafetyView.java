@@ -10,8 +10,10 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NodeSafety;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
@@ -45,7 +47,19 @@ public record NodeSafetyView(ApiContext context, StackTaskLookup tasks) {
         node,
         reasons.isEmpty(),
         reasons,
-        input.swarm().map(swarm -> pinnedServices(node, input, swarm)).orElse(List.of()));
+        input.swarm().map(swarm -> pinnedServices(node, input, swarm)).orElse(List.of()),
+        movingVolumes(node, input));
+  }
+
+  private static List<BlockVolumeName> movingVolumes(NodeName node, PlanningInput input) {
+    BlockPlacement placement = new BlockPlacement(input);
+    return input.ledger().blocks().heldBy(node).stream()
+        .filter(
+            volume ->
+                Stream.ofNullable(placement.claims().get(volume))
+                    .flatMap(claim -> placement.candidates(claim.group()).stream())
+                    .anyMatch(other -> !other.equals(node)))
+        .toList();
   }
 
   private List<NodeSafety.Service> pinnedServices(

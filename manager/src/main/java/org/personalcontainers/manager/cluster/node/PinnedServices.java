@@ -10,8 +10,9 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.core.plan.PlacementConstraints;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.status.SwarmNode;
-import org.personalcontainers.manager.workload.check.PlacementConstraints;
 
 /**
  * Finds the services whose constraints or named volumes allow only one node.
@@ -39,7 +40,11 @@ record PinnedServices(List<SwarmNode> node, List<SwarmNode> others) {
   }
 
   private boolean isPinned(ComposeService service) {
-    PlacementConstraints constraints = new PlacementConstraints(service.metadata().constraints());
+    PlacementConstraints constraints =
+        new PlacementConstraints(
+            service.metadata().constraints().stream()
+                .filter(constraint -> !constraint.contains(BlockVolumeName.LABEL_PREFIX))
+                .toList());
     Predicate<SwarmNode> canRun =
         member ->
             constraints.allow(member)

@@ -15,7 +15,6 @@ import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.manager.cluster.join.AdmissionRevocation;
@@ -132,7 +131,7 @@ record RecoveredState(
     TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
     volumes.replaceAll((_, volume) -> without(volume, lost, reduced.nodes().size()));
     return reduced.toBuilder()
-        .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
+        .storage(spec.storage().with(spec.storage().driver(), volumes))
         .build();
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,6 +13,8 @@ import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.health.StorageRecoveryAssessment;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.plan.SurvivingBricks;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.control.agents.NodeSurvey;
@@ -42,6 +45,35 @@ record RecoveryLosses(
         lost,
         OpenFindingsRecord.load(copy.documents().all()),
         health);
+  }
+
+  /** A block volume is not lost with its node, but only with all copies of the block store. */
+  private List<String> blockVolumeWarnings() {
+    boolean noCopy =
+        volumes().stream()
+            .filter(volume -> volume.volume().equals(BlockVolumeName.STORE))
+            .map(StorageRecoveryAssessment::outcome)
+            .anyMatch(
+                Set.of(SurvivingBricks.Outcome.NO_COPY, SurvivingBricks.Outcome.ARBITER_ONLY)
+                    ::contains);
+    List<String> warnings = new ArrayList<>();
+    state
+        .ledger()
+        .blocks()
+        .volumes()
+        .forEach(
+            (name, volume) -> {
+              String prefix = "stack %s: block volume %s ".formatted(volume.stack(), name);
+              if (noCopy) {
+                warnings.add(prefix + "has no copy left, so its services stay down");
+              } else if (volume.holder().filter(lost::contains).isPresent()) {
+                warnings.add(
+                    prefix
+                        + "moves from %s to a remaining node, with the data that volume \"%s\" has there"
+                            .formatted(volume.node(), BlockVolumeName.STORE));
+              }
+            });
+    return warnings;
   }
 
   List<String> warnings(RecoveryDiagnosis.Situation situation) {
@@ -91,6 +123,7 @@ record RecoveryLosses(
                 .formatted(pin.stack(), pin.volume(), pin.node()));
       }
     }
+    warnings.addAll(blockVolumeWarnings());
     if (!lost.isEmpty()) {
       state
           .ledger()

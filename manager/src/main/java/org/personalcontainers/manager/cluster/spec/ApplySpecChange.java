@@ -3,10 +3,10 @@ package org.personalcontainers.manager.cluster.spec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
-import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.AdoptedBrickCheck;
@@ -15,6 +15,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.manager.cluster.join.AdmissionRevocation;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
@@ -22,6 +23,7 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.Attribution;
 import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.history.BlockStoreEditor;
 import org.personalcontainers.manager.store.history.LineDiff;
 import org.personalcontainers.manager.store.history.SpecHistory;
 import org.personalcontainers.manager.store.secret.SecretRepository;
@@ -32,6 +34,7 @@ import org.personalcontainers.manager.workload.stack.StackRepository;
  * Replaces the spec, provided that it is still at the expected revision.
  *
  * @param revision the revision that the change is based on
+ * @param volumes the Docker volumes of the nodes that responded, for the stacks that it deploys
  * @param removed the node that this change removes; its admission is revoked
  */
 record ApplySpecChange(
@@ -39,6 +42,7 @@ record ApplySpecChange(
     long revision,
     ClusterSpec spec,
     String yaml,
+    SortedMap<NodeName, DockerVolumes> volumes,
     String reason,
     Optional<NodeName> removed,
     Optional<OperationTask> operation,
@@ -57,6 +61,9 @@ record ApplySpecChange(
       return new Proposal.Rejected("operation " + other.get().id() + " is still running");
     }
     Proposal.Accepted next = nextState(state);
+    if (BlockStoreEditor.isMissing(next.state())) {
+      return new Proposal.Rejected("a stack with a block volume was deployed concurrently");
+    }
     List<DocumentWrite> writes = new ArrayList<>(next.writes());
     writes.addAll(history().writes(state, entry(next.state()), yaml));
     removed.ifPresent(
@@ -93,7 +100,13 @@ record ApplySpecChange(
       new InternalIngressCheck(spec.ingress())
           .checkPorts(StackRepository.of(context), state.stacks());
     }
-    return nextState(state);
+    Proposal.Accepted next = nextState(state);
+    if (BlockStoreEditor.isMissing(next.state())) {
+      throw ApiException.unprocessable(
+          "the cluster has block volumes, but the file removes volume \"blocks\", which stores them; nothing was changed",
+          "set block_volumes: true and driver: gluster under storage; to make only new volumes local, set block_volumes: false and add blocks: {} under storage.volumes");
+    }
+    return next;
   }
 
   /**
@@ -121,26 +134,19 @@ record ApplySpecChange(
     }
   }
 
-  private Proposal.Accepted nextState(ClusterState state) {
+  Proposal.Accepted nextState(ClusterState state) {
     ClusterState revised = state.withSpec(spec);
-    ClusterState updated = operation.map(task -> start(revised, task)).orElse(revised);
+    ClusterState updated =
+        operation
+            .map(task -> revised.withStarted(task, attribution.by(), attribution.at()))
+            .orElse(revised);
     return stackDeployer()
         .deployChanged(
             Optional.of(state.spec()), removed.map(updated::withoutNode).orElse(updated));
   }
 
-  private ClusterState start(ClusterState state, OperationTask task) {
-    Ledger ledger = state.ledger();
-    return state.with(
-        ledger.with(
-            ledger
-                .operations()
-                .withStarted(task, attribution.by(), ledger.revision())
-                .stamped(attribution.at())));
-  }
-
   private SpecStackDeployer stackDeployer() {
-    return SpecStackDeployer.of(context, attribution);
+    return SpecStackDeployer.of(context, volumes, attribution);
   }
 
   private SpecHistory history() {

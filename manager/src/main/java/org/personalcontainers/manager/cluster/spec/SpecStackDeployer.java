@@ -20,6 +20,7 @@ import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -27,6 +28,7 @@ import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
+import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
@@ -37,6 +39,7 @@ import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.workload.check.TraefikNameCheck;
+import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.deploy.DeployRequestParser;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
@@ -51,11 +54,13 @@ import org.personalcontainers.manager.workload.stack.StackStateLookup;
  * file from the operator is skipped, and the plan reports it.
  *
  * @param observed returns the observed state of a stack
+ * @param volumes the Docker volumes of the nodes for which they are known
  */
 public record SpecStackDeployer(
     StackRepository repository,
     Function<StackName, Optional<StackStatus>> observed,
     Function<ClusterState, PlanningInput> planningInput,
+    SortedMap<NodeName, DockerVolumes> volumes,
     Attribution attribution) {
   /** Limits what is committed together with the spec. */
   private static final int MAX_BYTES = DocumentSet.MAX_COMMIT_BYTES / 2;
@@ -65,11 +70,13 @@ public record SpecStackDeployer(
   /** The writes and the desired state for one deployable stack. */
   private record Deployment(List<DocumentWrite> writes, DesiredStack.Running desired) {}
 
-  static SpecStackDeployer of(ApiContext context, Attribution attribution) {
+  static SpecStackDeployer of(
+      ApiContext context, SortedMap<NodeName, DockerVolumes> volumes, Attribution attribution) {
     return new SpecStackDeployer(
         StackRepository.of(context),
         name -> new StackStateLookup(context, name).observed(),
         context::planningInput,
+        volumes,
         attribution);
   }
 
@@ -81,8 +88,22 @@ public record SpecStackDeployer(
                 new StackRepository(Collections.emptySortedMap()),
                 _ -> Optional.empty(),
                 initial -> initial.planningInput(observations),
+                initialVolumes(state),
                 new Attribution("bootstrap", clock.instant()))
             .deployChanged(Optional.empty(), state);
+  }
+
+  /** No stack has run in a new swarm. The volumes of an adopted swarm are unknown. */
+  private static SortedMap<NodeName, DockerVolumes> initialVolumes(ClusterState state) {
+    SortedMap<NodeName, DockerVolumes> volumes = new TreeMap<>();
+    if (!(state.ledger().swarm() instanceof SwarmRecord.Created)) {
+      state
+          .spec()
+          .nodes()
+          .keySet()
+          .forEach(node -> volumes.put(node, new DockerVolumes(List.of())));
+    }
+    return volumes;
   }
 
   /**
@@ -118,7 +139,9 @@ public record SpecStackDeployer(
   public static void updateTracing(ApiContext context, Attribution attribution)
       throws InterruptedException {
     context.changeReadingStore(
-        state -> of(context, attribution).deploy(runningIngress(state), state, "tracing stack"));
+        state ->
+            of(context, Collections.emptySortedMap(), attribution)
+                .deploy(runningIngress(state), state, "tracing stack"));
   }
 
   private static List<StackName> runningIngress(ClusterState state) {
@@ -260,7 +283,7 @@ public record SpecStackDeployer(
                   name,
                   specSettings,
                   before,
-                  VolumePlacement.fromRecords(planningInput.apply(state), repository))
+                  VolumePlacement.fromRecords(planningInput.apply(state), repository, volumes))
               .parse(request, state.spec(), attribution);
       StackRevision revision =
           parsed
@@ -273,10 +296,12 @@ public record SpecStackDeployer(
       return repository
           .resolveSecrets(name, revision)
           .map(StackStateLookup::checkSize)
+          .map(new VolumeLocationCheck(state, repository, name)::validate)
           .map(new TraefikNameCheck(state, repository, name, retention.inUse())::validate)
           .map(
               resolved ->
-                  StackStateLookup.desired(resolved, existing).withSettings(specSettings.content()))
+                  StackStateLookup.desired(name, resolved, existing)
+                      .withSettings(specSettings.content()))
           .map(desired -> retention.withFallbacks(desired, revision))
           .map(desired -> new Deployment(withFiles(retention.writes(revision), parsed), desired));
     } catch (ApiException needsOperator) {

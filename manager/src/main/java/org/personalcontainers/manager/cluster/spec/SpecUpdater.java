@@ -1,24 +1,34 @@
 package org.personalcontainers.manager.cluster.spec;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.CommitResult;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.control.request.UnknownOutcomeException;
+import org.personalcontainers.manager.store.history.BlockStoreEditor;
 import org.personalcontainers.manager.store.history.LineDiff;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** Validates and applies changes to cluster.yml. */
 public record SpecUpdater(ApiContext context) {
@@ -49,7 +59,7 @@ public record SpecUpdater(ApiContext context) {
       throw change.outdated(state);
     }
     String before = context.history().yaml(state);
-    if (update.yaml().equals(before)
+    if (change.yaml().equals(before)
         && update.removed().isEmpty()
         && update.operation().isEmpty()) {
       return new ApplySpecResult(
@@ -57,8 +67,11 @@ public record SpecUpdater(ApiContext context) {
     }
     ClusterState next = change.validatedNextState(state).state();
     new BrickChangeCheck(context).check(state, next);
+    if (!next.spec().ingress().vip().equals(state.spec().ingress().vip())) {
+      checkVip(next.spec(), context.planningInput(state));
+    }
     PlanResponse plan = context.plan(next);
-    String diff = LineDiff.of(before, update.yaml());
+    String diff = LineDiff.of(before, change.yaml());
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
       return new ApplySpecResult(ApplySpecResult.Outcome.DRY_RUN, update.revision(), diff, plan);
     }
@@ -70,6 +83,33 @@ public record SpecUpdater(ApiContext context) {
         "changed cluster.yml to revision " + next.ledger().revision() + ": " + update.reason());
     return new ApplySpecResult(
         ApplySpecResult.Outcome.CHANGED, next.ledger().revision(), diff, plan);
+  }
+
+  /** One node checks it now. The others do when they configure it. */
+  private void checkVip(ClusterSpec spec, PlanningInput input) {
+    for (NodeSpec node : spec.nodes().values()) {
+      Optional<ProbeResponse.Address> result =
+          FloatingAddress.of(spec, node.name(), false)
+              .filter(
+                  it -> input.status(node.name()).isPresent() && !input.mayHoldVip(it.address()))
+              .flatMap(
+                  it ->
+                      context
+                          .agents()
+                          .trySend(
+                              node, AgentEndpoints.CHECK_VIP.call(it), AgentConnector.TIMEOUT));
+      if (result.isPresent()) {
+        result
+            .get()
+            .problem()
+            .ifPresent(
+                problem -> {
+                  throw ApiException.unprocessable(
+                      "ingress.vip: " + problem + "; nothing was changed", FloatingAddress.REMEDY);
+                });
+        return;
+      }
+    }
   }
 
   private void commit(ApplySpecChange change) throws InterruptedException {
@@ -108,12 +148,33 @@ public record SpecUpdater(ApiContext context) {
       this(revision, yaml, reason, Optional.empty());
     }
 
+    /** Adds the block store to the file if it exists, or if a stack of the file needs it. */
     private ApplySpecChange toChange(ApiContext context, RequestContext apiRequest) {
+      ClusterState state = context.state();
+      String text = BlockStoreEditor.keep(yaml, state.spec());
+      ClusterSpec spec = parseSpec(text);
+      if (spec.stacks().equals(state.spec().stacks())
+          && spec.ingress().equals(state.spec().ingress())) {
+        return toChange(context, apiRequest, text, Collections.emptySortedMap());
+      }
+      var volumes = context.dockerVolumes(context.planningInput(state), false);
+      ApplySpecChange change = toChange(context, apiRequest, text, volumes);
+      return BlockStoreEditor.isMissing(change.nextState(state).state())
+          ? toChange(context, apiRequest, BlockStoreEditor.enable(text), volumes)
+          : change;
+    }
+
+    private ApplySpecChange toChange(
+        ApiContext context,
+        RequestContext apiRequest,
+        String text,
+        SortedMap<NodeName, DockerVolumes> volumes) {
       return new ApplySpecChange(
           context,
           revision,
-          parseSpec(yaml),
-          yaml,
+          parseSpec(text),
+          text,
+          volumes,
           reason,
           removed,
           operation,

@@ -37,6 +37,8 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.history.ReplicationYamlEditor;
+import org.personalcontainers.manager.workload.stack.StackData;
+import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.AgentErrorException;
 
@@ -62,12 +64,13 @@ public record VolumeReplicationService(ApiContext context) {
             .distinct()
             .sorted()
             .toList();
+    List<String> named = new StackData(state, StackRepository.of(context)).convertibleVolumes();
     boolean dryRun = ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN;
     Optional<Directory> source = chooseSource(directories, from);
     if (source.isEmpty()) {
       if (dryRun) {
         return new ReplicationPlan(
-            name, directories, Optional.empty(), List.of(), restarts, "", Optional.empty());
+            name, directories, Optional.empty(), List.of(), restarts, "", named, Optional.empty());
       }
       throw ApiException.conflict(
           "several nodes have files in volume \"%s\"; nothing was changed".formatted(name),
@@ -96,7 +99,7 @@ public record VolumeReplicationService(ApiContext context) {
             ? Optional.empty()
             : context.state().ledger().operations().latestLike(task).map(Operation::id);
     return new ReplicationPlan(
-        name, directories, Optional.of(node), layout.nodes(), restarts, diff, operation);
+        name, directories, Optional.of(node), layout.nodes(), restarts, diff, named, operation);
   }
 
   private static VolumeRecord.Local requireLocal(ClusterState state, VolumeName name) {

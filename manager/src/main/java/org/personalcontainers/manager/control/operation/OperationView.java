@@ -7,6 +7,7 @@ import java.util.Set;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationProgress;
 import org.personalcontainers.core.operation.OperationTask;
@@ -31,12 +32,22 @@ public record OperationView(Ledger ledger, Plan plan) {
     return switch (task) {
       case OperationTask.HealFiles _ -> OperationList.Kind.HEAL_FILES;
       case OperationTask.ResolveSplitBrain _ -> OperationList.Kind.RESOLVE_SPLIT_BRAIN;
-      case OperationTask.DeleteVolume _ -> OperationList.Kind.DELETE_VOLUME;
+      case OperationTask.DeleteVolume _, OperationTask.DeleteData _ ->
+          OperationList.Kind.DELETE_VOLUME;
+      case OperationTask.MoveBlockVolume _, OperationTask.MoveData _ ->
+          OperationList.Kind.MOVE_VOLUME;
       case OperationTask.ReplicateVolume _ -> OperationList.Kind.REPLICATE_VOLUME;
       case OperationTask.ChangeBricks _ -> OperationList.Kind.CHANGE_BRICKS;
       case OperationTask.SwitchStorageTls _ -> OperationList.Kind.SWITCH_STORAGE_TLS;
       case OperationTask.ReplaceNode _ -> OperationList.Kind.REPLACE_NODE;
       case OperationTask.RecoverCluster _ -> OperationList.Kind.RECOVER_CLUSTER;
+      case OperationTask.Backup(var action, _) ->
+          switch (action) {
+            case BackupAction.BackUp _ -> OperationList.Kind.BACK_UP;
+            case BackupAction.Restore _, BackupAction.RestoreFile _ -> OperationList.Kind.RESTORE;
+            case BackupAction.TestRestore _ -> OperationList.Kind.TEST_RESTORE;
+            case BackupAction.Prune _ -> OperationList.Kind.PRUNE_BACKUPS;
+          };
     };
   }
 

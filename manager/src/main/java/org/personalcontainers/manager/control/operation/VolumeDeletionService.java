@@ -8,6 +8,7 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -42,10 +43,17 @@ public record VolumeDeletionService(ApiContext context) {
   }
 
   private VolumeRecord check(ClusterState state, VolumeName name) {
+    if (name.equals(BlockVolumeName.STORE) && !state.ledger().blocks().volumes().isEmpty()) {
+      throw ApiException.conflict(
+          "cannot delete volume " + name + ": it stores the block volumes",
+          "move or delete them first; to list them, run: pcctl volume ls");
+    }
     if (state.spec().storage().volumes().containsKey(name)) {
       throw ApiException.conflict(
           "cannot delete volume " + name + ": it is in cluster.yml",
-          "remove it from storage.volumes first: pcctl cluster edit");
+          name.equals(BlockVolumeName.STORE)
+              ? "set storage.block_volumes to false, and remove it from storage.volumes: pcctl cluster edit"
+              : "remove it from storage.volumes first: pcctl cluster edit");
     }
     VolumeRecord record = state.ledger().volumes().get(name);
     if (record == null) {

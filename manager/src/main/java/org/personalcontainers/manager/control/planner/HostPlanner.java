@@ -5,12 +5,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.FirewallMode;
+import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -24,7 +27,9 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.gluster.plan.StorageTlsPlanner;
 
-/** Plans the hosts file, firewall, glusterd unit and internal entry point of every node. */
+/**
+ * Plans the hosts file, firewall, glusterd unit, internal entry point and keepalived of every node.
+ */
 final class HostPlanner implements ResourcePlanner {
 
   @Override
@@ -76,10 +81,26 @@ final class HostPlanner implements ResourcePlanner {
               PlanSubject.Kind.INTERNAL_INGRESS.unnamed(),
               new HostStep.ConfigureInternalIngress(status.node(), internal));
         }
+        compareVip(input, status.node(), observed, builder);
         if (usesGluster(input) && observed.glusterd() != HostStatus.GlusterdUnit.CONFIGURED) {
           configureGlusterd(input, status, builder);
         }
       }
+    }
+  }
+
+  private static void compareVip(
+      PlanningInput input, NodeName node, HostStatus observed, PlanBuilder builder) {
+    boolean hasIngress =
+        StackCatalogue.INGRESS_STACKS.stream()
+            .anyMatch(name -> input.stacks().get(name) instanceof DesiredStack.Running);
+    Optional<FloatingAddress> desired = FloatingAddress.of(input.spec(), node, hasIngress);
+    if (!observed.vip().map(HostStatus.Vip::config).equals(desired)
+        || observed.vip().filter(it -> !it.running()).isPresent()) {
+      builder.add(
+          PlanSubject.Kind.FLOATING_ADDRESS.unnamed(),
+          new HostStep.ConfigureVip(
+              node, desired, desired.filter(it -> !input.mayHoldVip(it.address())).isPresent()));
     }
   }
 

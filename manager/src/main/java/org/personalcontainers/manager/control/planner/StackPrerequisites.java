@@ -64,7 +64,7 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker) {
   }
 
   private static boolean hasVolumes(NodeStatus status, PlanningInput input) {
-    return hasAll(status, input.spec().storage().volumes().values().stream());
+    return hasAll(status, input.spec().storage().sharedVolumes().stream());
   }
 
   private static boolean hasAll(NodeStatus status, Stream<VolumeSpec> volumes) {
@@ -109,6 +109,7 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker) {
         .filter(
             status ->
                 !RecoveryPlanner.glusterVolumes(input)
+                    .filter(input.spec().storage().sharedVolumes()::contains)
                     .allMatch(volume -> isMounted(status, volume)))
         .findFirst()
         .map(NodeStatus::node)

@@ -12,6 +12,7 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.plan.ResourcePlanner;
+import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.LabelName;
@@ -84,11 +85,15 @@ final class SwarmNodePlanner implements ResourcePlanner {
           node.name(),
           addressMismatch(view, node, member, address));
     }
-    if (member.availability() != node.availability()) {
+    Availability availability =
+        node.availability() == Availability.DRAIN
+            ? new DrainPlanner(input, view, member, builder).plan()
+            : node.availability();
+    if (member.availability() != availability) {
       builder.add(
           PlanSubject.Kind.AVAILABILITY.named(node.name()),
           new SwarmStep.SetAvailability(
-              view.via(), member.id(), node.name(), node.availability(), member.version()));
+              view.via(), member.id(), node.name(), availability, member.version()));
     }
     new SwarmNodeLabels(input.spec().ingress(), node, member)
         .toUpdate()

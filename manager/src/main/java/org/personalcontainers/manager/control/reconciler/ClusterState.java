@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.control.reconciler;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,8 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -72,6 +75,19 @@ public record ClusterState(
 
   public ClusterState with(Ledger updated) {
     return new ClusterState(epoch, spec, updated, supersededBy, desired);
+  }
+
+  /** Returns the state with a new operation. The caller checks for conflicts. */
+  public ClusterState withStarted(OperationTask task, String requestedBy, Instant now) {
+    return with(
+        ledger.with(
+            ledger.operations().withStarted(task, requestedBy, ledger.revision()).stamped(now)));
+  }
+
+  public ClusterState withFinished(
+      Operation operation, Operation.State result, String message, Instant now) {
+    Operation finished = operation.finished(result, Optional.of(message), ledger.revision());
+    return with(ledger.with(ledger.operations().with(finished).stamped(now)));
   }
 
   /** Returns the state with the next revision of the spec. */

@@ -320,7 +320,7 @@ final class LeaderLoop {
 
   private void observe() {
     phase = Phase.OBSERVING;
-    observationRound.start(lease.fence(), specNodes());
+    observationRound.start(lease.fence(), specNodes(), lease.state().ledger().blocks().fenced());
   }
 
   // 4. Plan and validate

@@ -37,6 +37,7 @@ final class ObservationRound {
   private final SortedMap<NodeName, Observation.Reachable> observed = new TreeMap<>();
   private final Map<NodeName, ObserveResult.Failure> failures = new HashMap<>();
   private Set<NodeName> nodes = Set.of();
+  private Set<NodeName> fencedNodes = Set.of();
   private long round;
   private long startedAt;
   private long previousStartedAt;
@@ -75,7 +76,8 @@ final class ObservationRound {
     schedule(Math.max(0, time - clock.now()), () -> completeIfReady(round));
   }
 
-  void start(Fence fence, Set<NodeName> specNodes) {
+  void start(Fence fence, Set<NodeName> specNodes, Set<NodeName> fenced) {
+    fencedNodes = fenced;
     round++;
     previousStartedAt = startedAt;
     startedAt = clock.now();
@@ -158,7 +160,10 @@ final class ObservationRound {
    * to the fence.
    */
   private long minDuration() {
-    return round == 1 ? 0 : dependencies.timing().shortObserveTimeout();
+    // A failover takes three more passes after its node is fenced. They do not wait for that node.
+    boolean onlyFencedMissing =
+        nodes.stream().allMatch(node -> hasResult(node) || fencedNodes.contains(node));
+    return round == 1 || onlyFencedMissing ? 0 : dependencies.timing().shortObserveTimeout();
   }
 
   SortedMap<NodeName, Observation> observations() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.NodeStep;
@@ -106,6 +107,9 @@ public interface ClusterAccess {
 
   /** Returns the planned steps that have been retried for a minute or more. Does not block. */
   Map<NodeStep, StepResult.Retry> delayed();
+
+  /** Returns the node on which each block volume failed within the last hour. Does not block. */
+  Map<BlockVolumeName, NodeName> ioErrors();
 
   /** Applies a change to the cluster state between two reconcile passes. */
   CommitResult change(StateChangeRequest change) throws InterruptedException;

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.NodeStep;
@@ -140,6 +141,11 @@ public final class RaftClusterAccess implements ClusterAccess {
   @Override
   public Map<NodeStep, StepResult.Blocked> stuck() {
     return recorder.stuck();
+  }
+
+  @Override
+  public Map<BlockVolumeName, NodeName> ioErrors() {
+    return recorder.ioErrors();
   }
 
   @Override

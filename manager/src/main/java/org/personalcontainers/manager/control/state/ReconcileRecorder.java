@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.control.state;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.Fence;
@@ -44,6 +46,7 @@ public final class ReconcileRecorder implements ReconcileListener {
 
   private final EventLog eventLog;
   private final LeadershipEvents leadership;
+  private final BlockVolumeEvents blockVolumes;
   private final Map<NodeStep, String> lastRetries = new HashMap<>();
   private final Map<NodeStep, Integer> inFlight = new HashMap<>();
   private final Map<NodeStep, String> lastResults = new HashMap<>();
@@ -81,6 +84,7 @@ public final class ReconcileRecorder implements ReconcileListener {
   public ReconcileRecorder(EventLog eventLog) {
     this.eventLog = eventLog;
     this.leadership = new LeadershipEvents(eventLog);
+    this.blockVolumes = new BlockVolumeEvents(eventLog, InstantSource.system());
   }
 
   /** Returns the last pass, or empty if this manager is not the leader. */
@@ -98,6 +102,10 @@ public final class ReconcileRecorder implements ReconcileListener {
 
   synchronized Map<NodeStep, StepResult.Retry> delayed() {
     return delays.all();
+  }
+
+  Map<BlockVolumeName, NodeName> ioErrors() {
+    return blockVolumes.ioErrors();
   }
 
   Optional<String> stallReason() {
@@ -144,6 +152,7 @@ public final class ReconcileRecorder implements ReconcileListener {
     stuck.clear();
     lastViolations = List.of();
     delays.clear();
+    blockVolumes.reset();
   }
 
   @Override
@@ -162,6 +171,7 @@ public final class ReconcileRecorder implements ReconcileListener {
         .map(last -> last.state().ledger().operations())
         .ifPresent(
             before -> recordOperationEvents(before, pass.state().ledger().operations(), eventLog));
+    blockVolumes.onPlanned(pass.input());
     pruneToPlan(pass);
     if (pass.plan().steps().isEmpty()) {
       leadership.onReconciling();

@@ -125,7 +125,9 @@ public final class AlertController implements HealthListener, AutoCloseable {
     }
     leaderAlerts.extend(alert -> isOpen(alert, report), expiry(spec));
     notify(spec, leaderAlerts, due(spec, report), Optional.of(report.health()), this::storeSent);
-    if (channels.contains(Channel.HEARTBEAT) && report.health() != HealthState.CRITICAL) {
+    if (channels.contains(Channel.HEARTBEAT)
+        && !spec.isPaused()
+        && report.health() != HealthState.CRITICAL) {
       deliver(spec, Channel.HEARTBEAT, AlertNotification.test(spec.cluster(), now()));
     }
   }

@@ -40,6 +40,7 @@ final class HealthChecks {
           new VolumeDataHealthCheck(),
           new VolumeHealthCheck(),
           new VolumeAdviceHealthCheck(),
+          new BlockVolumeHealthCheck(),
 
           // Services and certificates
           new DeploymentHealthCheck(),
@@ -48,7 +49,8 @@ final class HealthChecks {
           new IngressHealthCheck(),
           new RequestPathHealthCheck(),
 
-          // Alerts
+          // Backups and alerts
+          new BackupHealthCheck(),
           new AlertHealthCheck(),
 
           // Reconciliation

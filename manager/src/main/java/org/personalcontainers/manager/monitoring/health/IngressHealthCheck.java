@@ -6,17 +6,28 @@ import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.plan.BlockPlacement;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.InternalIngress;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.workload.check.InternalIngressCheck;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 
-/** Reports an internal entry point that does not listen, and stacks that do not match it. */
+/** Checks the floating address, the internal entry point, and that the stacks match the latter. */
 final class IngressHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
+    input
+        .cluster()
+        .spec()
+        .ingress()
+        .vip()
+        .ifPresent(vip -> checkVip(vip, input.cluster(), findings));
     Optional<InternalIngress> internal = input.cluster().spec().ingress().internal();
     internal.ifPresent(config -> checkListeners(config, input, findings));
     for (InternalIngressCheck.Mismatch mismatch :
@@ -69,6 +80,36 @@ final class IngressHealthCheck implements HealthCheck {
           "The internal entry point is unavailable: no reachable ingress node has the address %s."
               .formatted(InternalIngress.format(config.addresses())),
           "Start the VPN that provides it, or change ingress.internal.address");
+    }
+  }
+
+  private static void checkVip(IpAddress vip, PlanningInput cluster, FindingCollector findings) {
+    List<NodeName> holders = cluster.vipHolders();
+    // A node whose agent does not report can still hold the address, unless swarm has lost it too.
+    BlockPlacement placement = new BlockPlacement(cluster);
+    boolean isKnown =
+        cluster.spec().nodes().keySet().stream()
+            .filter(cluster.spec().ingress()::isIngressNode)
+            .allMatch(
+                node ->
+                    placement.isLost(node)
+                        || cluster.status(node).flatMap(it -> it.host().ifKnown()).isPresent());
+    if (holders.size() > 1) {
+      findings.add(
+          FindingCode.VIP_CONFLICT,
+          Severity.WARNING,
+          EventSubject.CLUSTER,
+          "Several nodes hold the floating address %s, so connections to it can break: %s."
+              .formatted(vip, NameListFormatter.format(holders)),
+          "Allow VRRP (IP protocol 112) between the nodes in their firewalls.");
+    } else if (holders.isEmpty() && isKnown) {
+      findings.add(
+          FindingCode.VIP_UNAVAILABLE,
+          Severity.WARNING,
+          EventSubject.CLUSTER,
+          "No node holds the floating address %s, so no site is reachable through it."
+              .formatted(vip),
+          "It needs an active node whose ingress responds on port 80. For details, run on a node: journalctl -u personal-containers-vip");
     }
   }
 }

@@ -6,6 +6,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -23,6 +24,7 @@ final class OperationHealthCheck implements HealthCheck {
     for (Operation operation : operations.all()) {
       if (operation.state() == Operation.State.FAILED
           && !operation.retried()
+          && !(operation.task() instanceof OperationTask.Backup)
           && operations.latestLike(operation.task()).equals(Optional.of(operation))) {
         check(operation, input, findings);
       }

@@ -110,7 +110,10 @@ final class ReconciliationHealthCheck implements HealthCheck {
           case StorageStep.StartBrick start -> PlanSubject.Kind.VOLUME.named(start.volume());
           case StorageStep.HealVolume heal -> PlanSubject.Kind.VOLUME.named(heal.volume());
           case SwarmStep.DeployStack deploy -> PlanSubject.Kind.STACK.named(deploy.stack());
-          default -> PlanSubject.Kind.NODE.named(step.node());
+          default ->
+              BlockVolumeHealthCheck.volumeOf(step)
+                  .map(PlanSubject.Kind.BLOCK_VOLUME::named)
+                  .orElse(PlanSubject.Kind.NODE.named(step.node()));
         };
     return new PlanResponse.Wait(
         kind, subject, step.node(), "node " + step.description() + ": " + problem, remedy);
@@ -132,7 +135,7 @@ final class ReconciliationHealthCheck implements HealthCheck {
   private static EventSubject resource(PlanResponse.Wait wait) {
     return switch (wait.subject().kind()) {
       case STACK -> EventSubject.Kind.STACK.named(wait.subject().name());
-      case VOLUME -> EventSubject.Kind.VOLUME.named(wait.subject().name());
+      case VOLUME, BLOCK_VOLUME -> EventSubject.Kind.VOLUME.named(wait.subject().name());
       default -> EventSubject.CLUSTER;
     };
   }
@@ -179,7 +182,9 @@ final class ReconciliationHealthCheck implements HealthCheck {
 
   private static boolean isExplained(PlanResponse.Wait wait, FindingCollector findings) {
     if (wait.subject().kind() == PlanSubject.Kind.CERTIFICATES
-        || wait.subject().kind() == PlanSubject.Kind.INTERNAL_INGRESS) {
+        || wait.subject().kind() == PlanSubject.Kind.INTERNAL_INGRESS
+        || findings.has(
+            resource(wait), FindingCode.BLOCK_VOLUME_DETACHED, FindingCode.BLOCK_VOLUME_FILLING)) {
       return true;
     }
     return switch (wait.kind()) {

@@ -138,6 +138,9 @@ final class ServiceHealthCheck implements HealthCheck {
     /** Adds the service to the finding of the volume or node that it is waiting for, if any. */
     private boolean isExplained() {
       for (Finding volume : findings.all()) {
+        if (volume.code() == FindingCode.BLOCK_VOLUME_DETACHED && volume.concerns(subject())) {
+          return true;
+        }
         if (volume.code() == FindingCode.VOLUME_UNAVAILABLE
             && service.hasError(Cause.MOUNT_FAILED)) {
           addToFindingOf(volume.subject(), "Service %s cannot start.".formatted(name));

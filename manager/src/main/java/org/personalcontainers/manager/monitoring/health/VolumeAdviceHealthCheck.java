@@ -55,7 +55,7 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
             ("Shared volume \"%s\" contains SQLite or PostgreSQL data: %s. Databases are slow on"
                     + " GlusterFS and can be corrupted.")
                 .formatted(volume.name(), VolumeState.describePaths(databases, databases.size())),
-            "Stop the service, move its data to a named volume, and deploy it again.");
+            "To move the directory that the service mounts to a block volume, run: pcctl volume move DIRECTORY --to block");
       }
     }
   }

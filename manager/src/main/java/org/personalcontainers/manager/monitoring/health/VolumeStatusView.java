@@ -30,7 +30,7 @@ record VolumeStatusView(HealthInput input, HealthReport report, HealRateTracker 
           .filter(state -> state.name().equals(volume.name()))
           .forEach(state -> items.add(item(volume, state)));
     }
-    return new VolumeStatusList(report.time(), items, Optional.empty());
+    return new VolumeStatusList(report.time(), items, Optional.empty(), List.of());
   }
 
   private VolumeStatusList.Item item(VolumeList.Volume volume, VolumeState state) {

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
@@ -23,11 +24,13 @@ import org.personalcontainers.manager.control.state.ClusterAccess;
  * @param stuck steps that require manual action; clients stop waiting for them
  * @param delayed steps that are retried and can still succeed; clients keep waiting
  * @param managers the problem of each manager that does not work although its node does
+ * @param ioErrors the node on which each block volume recently failed
  */
 public record LeaderProblems(
     Map<NodeStep, StepResult.Blocked> stuck,
     Map<NodeStep, StepResult.Retry> delayed,
-    SortedMap<NodeName, ManagerProblem> managers) {
+    SortedMap<NodeName, ManagerProblem> managers,
+    Map<BlockVolumeName, NodeName> ioErrors) {
 
   /** Why a manager does not work. The reason can differ between attempts. */
   public record ManagerProblem(Kind kind, Optional<String> reason) {
@@ -65,7 +68,7 @@ public record LeaderProblems(
     Optional<String> stall = cluster.stallReason();
     stall.ifPresent(
         _ -> managers.put(self, new ManagerProblem(ManagerProblem.Kind.STALLED, stall)));
-    return new LeaderProblems(cluster.stuck(), cluster.delayed(), managers);
+    return new LeaderProblems(cluster.stuck(), cluster.delayed(), managers, cluster.ioErrors());
   }
 
   /**

@@ -31,7 +31,7 @@ import org.personalcontainers.manager.control.state.ClusterSnapshot;
 /** Builds the API representation of the nodes. */
 public record NodeView(PlanningInput input, LeaderProblems problems) {
   public NodeView(PlanningInput input) {
-    this(input, new LeaderProblems(Map.of(), Map.of(), new TreeMap<>()));
+    this(input, new LeaderProblems(Map.of(), Map.of(), new TreeMap<>(), Map.of()));
   }
 
   public static List<ClusterStatus.Node> all(ClusterSnapshot snapshot) {

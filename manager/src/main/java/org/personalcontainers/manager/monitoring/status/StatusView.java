@@ -8,6 +8,7 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.health.HealthReport;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.operation.OperationView;
@@ -53,7 +54,14 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             List.of(),
             next,
             waiting,
-            Optional.of(new OperationView(snapshot.input().ledger(), snapshot.plan()).running()));
+            Optional.of(new OperationView(snapshot.input().ledger(), snapshot.plan()).running()),
+            Optional.empty(),
+            snapshot
+                .input()
+                .spec()
+                .ingress()
+                .vip()
+                .map(vip -> new ClusterStatus.Vip(vip, snapshot.input().vipHolders())));
     String hash =
         hash(
             withoutVolatileFields(unhashed)
@@ -95,7 +103,10 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             .isEmpty()) {
       return ClusterStatus.State.MANUAL_ACTION_REQUIRED;
     }
-    if (hasWait(waiting, PlanResponse.Kind.OPERATION)) {
+    // During a drain, swarm is moving tasks.
+    if (hasWait(waiting, PlanResponse.Kind.OPERATION)
+        || waiting.stream()
+            .anyMatch(wait -> wait.subject().kind() == PlanSubject.Kind.AVAILABILITY)) {
       return ClusterStatus.State.RECONCILING;
     }
     // A step that waits for an earlier step is blocked either briefly or by one of the reasons
@@ -127,7 +138,9 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
         status.usage(),
         status.next(),
         status.waiting(),
-        status.operations());
+        status.operations(),
+        status.backups(),
+        status.vip());
   }
 
   /** Removes durations, so that the passing of time does not change the hash. */

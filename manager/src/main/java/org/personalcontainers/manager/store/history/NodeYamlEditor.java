@@ -25,8 +25,8 @@ import org.personalcontainers.core.spec.yaml.ClusterYaml;
 public final class NodeYamlEditor {
   private static final Pattern NODES = Pattern.compile("nodes:\\s*(#.*)?");
 
-  /** The sections that can name a node or depend on the number of nodes. */
-  private static final List<String> SECTIONS = List.of("ingress", "managers", "storage");
+  /** The sections that commands change, that can name a node, or that depend on the nodes. */
+  private static final List<String> SECTIONS = List.of("backup", "ingress", "managers", "storage");
 
   private static final Pattern STORAGE_IN_BRACES = Pattern.compile("storage:\\s*\\{\\s*");
 
@@ -92,6 +92,18 @@ public final class NodeYamlEditor {
   /** Returns the text with the storage driver set. The caller must parse it again. */
   static String withDriver(String yaml, StorageSpec.Driver driver) {
     return new NodeYamlEditor(yaml.lines().toList(), new NodeName("unused")).with(driver);
+  }
+
+  /** Returns the text with a new key in the storage section. The caller must parse it again. */
+  static String withStorageEntry(String yaml, String entry) {
+    NodeYamlEditor editor = new NodeYamlEditor(yaml.lines().toList(), new NodeName("unused"));
+    int storage = editor.first(0, line -> line.startsWith("storage:"));
+    if (storage == editor.lines.size()) {
+      editor.lines.add("storage: {" + entry + "}");
+    } else {
+      editor.add(storage, entry);
+    }
+    return editor.joined();
   }
 
   /** Sets the driver explicitly, because its default depends on the number of nodes. */

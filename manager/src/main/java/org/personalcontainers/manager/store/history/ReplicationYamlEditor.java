@@ -50,7 +50,7 @@ public final class ReplicationYamlEditor {
     SortedMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
     volumes.computeIfPresent(name, (_, volume) -> volume.toBuilder().replicas(replicas).build());
     return spec.toBuilder()
-        .storage(new StorageSpec(StorageSpec.Driver.GLUSTER, volumes, spec.storage().tls()))
+        .storage(spec.storage().with(StorageSpec.Driver.GLUSTER, volumes))
         .build();
   }
 }

@@ -49,7 +49,7 @@ public record SecretRecord(
     return CODEC.read(document.content().bytes());
   }
 
-  static DocumentName name(SecretName secret) {
+  public static DocumentName name(SecretName secret) {
     return DocumentName.of(KIND, secret);
   }
 

@@ -51,7 +51,7 @@ public record RetainedDataWarnings(ClusterSpec spec) {
   }
 
   private boolean isShared(String path) {
-    return spec.storage().volumes().values().stream()
+    return spec.storage().sharedVolumes().stream()
         .anyMatch(volume -> path.startsWith(volume.mount().value() + "/"));
   }
 }

@@ -3,86 +3,183 @@ package org.personalcontainers.manager.workload.check;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.core.compose.yaml.NamedVolumes.Group;
+import org.personalcontainers.core.compose.yaml.VolumeDefinitionCheck;
+import org.personalcontainers.core.compose.yaml.VolumeMount;
+import org.personalcontainers.core.compose.yaml.VolumeRewriter;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.stack.LocalBindPlan;
 import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 
 /**
- * Chooses the node of each service that has a named volume: the recorded node, or else the node on
- * which the volume exists, or else the node with the fewest volumes. Services that share a volume
- * get the same node.
+ * Chooses the kind of each volume, and the node of each service that has a local one: the recorded
+ * node, or else the node on which the volume exists, or else the node with the fewest volumes.
+ * Services that share a volume get the same node.
  *
  * @param existing lists the volumes of the reachable nodes; called only for an unrecorded volume
+ * @param isAbsent tests whether a directory on the shared volume is known not to exist
  */
 public record VolumePlacement(
     PlanningInput input,
-    List<VolumePins.Pin> pins,
-    Supplier<SortedMap<NodeName, DockerVolumes>> existing) {
+    List<VolumePins.Entry> records,
+    Supplier<SortedMap<NodeName, DockerVolumes>> existing,
+    Predicate<HostPath> isAbsent) {
   public VolumePlacement {
-    pins = List.copyOf(pins);
+    records = List.copyOf(records);
   }
 
-  public static VolumePlacement of(ApiContext context) {
+  public static VolumePlacement of(ApiContext context, Predicate<HostPath> isAbsent) {
     PlanningInput input = context.planningInput(context.state());
+    Map<Boolean, SortedMap<NodeName, DockerVolumes>> cache = new HashMap<>();
     return new VolumePlacement(
         input,
-        new VolumePins(context.cluster().documents()).all(),
-        () -> context.dockerVolumes(input, false));
+        new VolumePins(context.cluster().documents()).entries(),
+        () -> cache.computeIfAbsent(false, sizes -> context.dockerVolumes(input, sizes)),
+        isAbsent);
   }
 
   /** Returns a placement that queries no agent, for use on the reconciler thread. */
-  public static VolumePlacement fromRecords(PlanningInput input, StackRepository repository) {
+  public static VolumePlacement fromRecords(
+      PlanningInput input,
+      StackRepository repository,
+      SortedMap<NodeName, DockerVolumes> existing) {
     return new VolumePlacement(
-        input, new VolumePins(repository.documents()).all(), Collections::emptySortedMap);
+        input, new VolumePins(repository.documents()).entries(), () -> existing, _ -> false);
   }
 
-  /** The file with its services pinned. */
-  public record Placed(ComposeFile file, List<String> warnings) {}
+  /** Returns why the cluster cannot create block volumes, or empty if it can. */
+  public static Optional<String> blockVolumeObstacle(PlanningInput input) {
+    StorageSpec storage = input.spec().storage();
+    if (!storage.blockVolumes().orElse(true)) {
+      return Optional.of("cluster.yml sets storage.block_volumes to false");
+    }
+    if (input.volume(BlockVolumeName.STORE).isPresent()
+        && !input.ledger().volumes().containsKey(BlockVolumeName.STORE)) {
+      return Optional.of("an unmanaged Gluster volume has the name " + BlockVolumeName.STORE);
+    }
+    return storage.hasBlockStore()
+            || storage.defaultVolume().filter(volume -> isReplicated(input, volume)).isPresent()
+        ? Optional.empty()
+        : Optional.of("the cluster has no replicated storage");
+  }
 
-  /** Services that must run on the same node, and their volumes. */
-  private record Group(SortedSet<ServiceName> services, SortedSet<String> volumes) {}
+  static boolean isReplicated(PlanningInput input, VolumeSpec volume) {
+    return volume.replicas() > 1
+        && !(input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Local);
+  }
+
+  /** The file with its volumes rewritten and its services pinned. */
+  public record Placed(ComposeFile file, List<String> warnings) {}
 
   /** A node that has a volume. */
   private record Location(String volume, NodeName node) {}
 
-  public Placed place(StackName stack, ComposeFile file) {
-    SortedMap<ServiceName, SortedSet<String>> volumes = NamedVolumes.byService(file, stack);
+  /**
+   * Places the volumes of a file that has no relative bind mounts left.
+   *
+   * @param withoutContent the directories for which the user has no files to upload
+   */
+  public Placed place(
+      StackName stack,
+      ComposeFile file,
+      Optional<StackRevision> previous,
+      Set<HostPath> withoutContent) {
+    List<String> reserved = VolumeDefinitionCheck.reservedMounts(file, stack);
+    if (!reserved.isEmpty()) {
+      throw ApiException.invalidStack(
+          reserved, "mount a block volume by its name in its own stack");
+    }
+    List<String> warnings = new ArrayList<>();
+    List<VolumeMount> before =
+        previous.map(old -> NamedVolumes.mounts(old.stack(), stack)).orElse(List.of());
+    Map<String, StorageKind> kinds =
+        new StorageKindSelector(this, stack, file, before, warnings).select(withoutContent);
+    ComposeFile rewritten =
+        VolumeRewriter.rewrite(
+            file,
+            stack,
+            kinds,
+            volume -> LocalBindPlan.sharedDirectory(input.spec(), stack, volume));
+    for (VolumeMount mount : VolumeMount.all(rewritten, stack)) {
+      if (sharedVolume(input, mount).isPresent()) {
+        mount.database().ifPresent(name -> warnings.add(sharedDatabaseWarning(name, mount)));
+      }
+    }
+    return new Placed(NamedVolumes.pin(rewritten, pin(stack, rewritten, warnings)), warnings);
+  }
+
+  /** Returns the cluster volume that contains the source of a bind mount. */
+  static Optional<VolumeSpec> sharedVolume(PlanningInput input, VolumeMount mount) {
+    return input.spec().storage().sharedVolumes().stream()
+        .filter(
+            volume -> mount.directory().filter(path -> path.isWithin(volume.mount())).isPresent())
+        .findFirst();
+  }
+
+  private static String sharedDatabaseWarning(String database, VolumeMount mount) {
+    return "service %s: %s stores its data in %s on the shared volume, where a database is slow and can be corrupted; use a named volume, or move the data with: pcctl volume move %s"
+        .formatted(
+            mount.service().name(), database, mount.directory().orElseThrow(), mount.volume());
+  }
+
+  private Map<ServiceName, NodeName> pin(StackName stack, ComposeFile file, List<String> warnings) {
+    List<VolumeMount> mounts = new ArrayList<>(VolumeMount.all(file, stack));
+    mounts.removeIf(
+        mount -> mount.kind() != StorageKind.BLOCK && !NamedVolumes.needsPin(file, mount));
     boolean allRecorded =
-        volumes.values().stream()
-            .flatMap(SortedSet::stream)
-            .allMatch(volume -> recorded(stack, volume).isPresent());
+        mounts.stream()
+            .allMatch(
+                mount ->
+                    mount.kind() == StorageKind.BLOCK
+                        || recorded(stack, mount.volume()).isPresent());
     SortedMap<NodeName, DockerVolumes> found =
         allRecorded ? Collections.emptySortedMap() : existing.get();
-    volumes.values().forEach(names -> names.removeIf(name -> hasDriver(found, name)));
-    List<NodeName> used = new ArrayList<>(pins.stream().map(VolumePins.Pin::node).toList());
+    mounts.removeIf(mount -> mount.kind() == StorageKind.LOCAL && hasDriver(found, mount.volume()));
+    List<NodeName> used =
+        new ArrayList<>(records.stream().flatMap(entry -> entry.node().stream()).toList());
     Map<ServiceName, NodeName> nodes = new TreeMap<>();
-    List<String> warnings = new ArrayList<>();
-    for (Group group : groups(volumes)) {
+    for (Group group : NamedVolumes.groups(mounts)) {
+      SortedSet<String> local = group.volumes(StorageKind.LOCAL);
+      if (local.isEmpty()) {
+        continue;
+      }
       List<Location> locations =
-          group.volumes().stream().flatMap(volume -> locations(stack, volume, found)).toList();
-      Optional<NodeName> chosen = choose(constraints(file, group), locations, used);
+          local.stream().flatMap(volume -> locations(stack, volume, found)).toList();
+      Optional<NodeName> chosen =
+          choose(new PlacementConstraints(group.constraints()), locations, used);
       if (chosen.isEmpty()) {
         warnings.add(notPinnedWarning(group));
         continue;
@@ -98,43 +195,25 @@ public record VolumePlacement(
       locations.stream()
           .filter(location -> !location.node().equals(node))
           .forEach(location -> warnings.add(otherNodeWarning(group, location, node)));
+      if (!group.volumes(StorageKind.BLOCK).isEmpty()) {
+        warnings.add(
+            "block volume %s and its services do not fail over, because local volume %s keeps them on %s; to change its kind, run: pcctl volume move %2$s"
+                .formatted(group.volumes(StorageKind.BLOCK).first(), local.first(), node));
+      }
     }
-    return new Placed(NamedVolumes.pin(file, nodes), warnings);
+    return nodes;
   }
 
-  private static List<Group> groups(SortedMap<ServiceName, SortedSet<String>> volumes) {
-    List<Group> groups = new ArrayList<>();
-    volumes.forEach(
-        (service, names) -> {
-          Group merged = new Group(new TreeSet<>(List.of(service)), new TreeSet<>(names));
-          for (Group other : List.copyOf(groups)) {
-            if (!Collections.disjoint(other.volumes(), names)) {
-              groups.remove(other);
-              merged.services().addAll(other.services());
-              merged.volumes().addAll(other.volumes());
-            }
-          }
-          if (!names.isEmpty()) {
-            groups.add(merged);
-          }
-        });
-    return groups;
-  }
-
-  private static PlacementConstraints constraints(ComposeFile file, Group group) {
-    return new PlacementConstraints(
-        file.services().values().stream()
-            .filter(service -> group.services().contains(service.name()))
-            .flatMap(service -> service.metadata().constraints().stream())
-            .toList());
+  boolean hasNodeFor(Group group) {
+    return choose(new PlacementConstraints(group.constraints()), List.of(), List.of()).isPresent();
   }
 
   /** An external volume can be recorded by another stack. */
   private Optional<NodeName> recorded(StackName stack, String volume) {
-    return pins.stream()
+    return records.stream()
         .filter(pin -> pin.volume().equals(volume))
         .min(Comparator.comparing(pin -> !pin.stack().equals(stack)))
-        .map(VolumePins.Pin::node);
+        .flatMap(VolumePins.Entry::node);
   }
 
   /** The compose file does not show the driver of an external volume. */
@@ -219,13 +298,14 @@ public record VolumePlacement(
     return ("service %s is not pinned to a node, because no node is known to satisfy its placement"
             + " constraints, so volume %s is empty whenever the service moves; add a constraint"
             + " such as node.hostname == NODE")
-        .formatted(group.services().first(), group.volumes().first());
+        .formatted(group.services().first(), group.volumes(StorageKind.LOCAL).first());
   }
 
   private static String uncheckedNodeWarning(Group group, NodeName unchecked, NodeName chosen) {
     return ("service %s gets a new volume %s on %s, but %s is unreachable and may have data in a"
             + " volume of that name; if it does, set the constraint node.hostname == %4$s")
-        .formatted(group.services().first(), group.volumes().first(), chosen, unchecked);
+        .formatted(
+            group.services().first(), group.volumes(StorageKind.LOCAL).first(), chosen, unchecked);
   }
 
   private String otherNodeWarning(Group group, Location location, NodeName chosen) {

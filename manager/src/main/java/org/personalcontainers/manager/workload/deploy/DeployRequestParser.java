@@ -127,24 +127,22 @@ public record DeployRequestParser(
         List<NodeName> withoutIpsec = nodesWhere(MachineStatus::ipsec, Optional.of(false));
         IpvsFallback.Result routed =
             withIpvsFallback(NetworkEncryption.resolve(file, withoutIpsec, unencrypted::add));
-        RenderedServices services = new RenderedServices(routed.file());
-        for (ServiceName service : file.services().keySet()) {
-          if (!new RenderedServices(file).hasHostPort(service)) {
-            ServiceOverrider.requireNodeForEachReplica(
-                services, service, services.replicas(service).orElse(1), spec);
-          }
-        }
+        checkReplicas(file, new RenderedServices(routed.file()), spec);
         boolean isOwned = StackOwnership.read(repository.documents()).of(name).isPresent();
-        VolumePlacement.Placed placed =
-            placement.place(
-                name, isOwned ? ComposeYaml.withoutRawSockets(routed.file()) : routed.file());
+        ComposeFile limited =
+            isOwned ? ComposeYaml.withoutRawSockets(routed.file()) : routed.file();
         StackEdit.Input input =
-            edit.map(base -> base.withFiles(request, placed.file()))
-                .orElseGet(() -> new StackEdit.Input(request, placed.file()));
+            edit.map(base -> base.withFiles(request, limited))
+                .orElseGet(() -> new StackEdit.Input(request, limited));
+        RequestFiles files = new RequestFiles(input.request());
+        ComposeFile onNodes = binds.rewrite(input.file(), input.request(), files);
+        VolumePlacement.Placed placed =
+            placement.place(name, onNodes, previous, binds.withoutContent());
         yield new Parsed(
             render(
                 input.request(),
-                input.file(),
+                placed.file(),
+                files,
                 VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
                 attribution,
                 binds,
@@ -159,11 +157,21 @@ public record DeployRequestParser(
                 .toList(),
             TraefikHostNames.of(file),
             ExternalReferences.of(file),
-            binds.mappings(),
+            binds.mappings(placed.file()),
             largeFiles,
             passwords.generated());
       }
     };
+  }
+
+  /** The fallback for IPVS can publish a service's ports in host mode. */
+  private static void checkReplicas(ComposeFile file, RenderedServices routed, ClusterSpec spec) {
+    for (ServiceName service : file.services().keySet()) {
+      if (!new RenderedServices(file).hasHostPort(service)) {
+        ServiceOverrider.requireNodeForEachReplica(
+            routed, service, routed.replicas(service).orElse(1), spec);
+      }
+    }
   }
 
   /**
@@ -303,13 +311,12 @@ public record DeployRequestParser(
   private StackRevision render(
       DeployStackRequest request,
       ComposeFile file,
+      RequestFiles files,
       VariableValues values,
       Attribution attribution,
       LocalBindPlan binds,
       Map<DocumentName, String> largeFiles) {
-    RequestFiles files = new RequestFiles(request);
-    return switch (ComposeYaml.render(
-        binds.rewrite(file, request, files), name, files, repository.secrets())) {
+    return switch (ComposeYaml.render(file, name, files, repository.secrets())) {
       case RenderResult.MissingFiles(List<LocalFilePath> paths) ->
           throw ApiException.badRequest(
               "files referenced by "

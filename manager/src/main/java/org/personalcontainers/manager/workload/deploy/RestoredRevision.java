@@ -14,10 +14,11 @@ import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.VolumePins;
 
 /**
  * A stored revision with the cluster's current variables, so that a rollback or a start does not
- * move an admin tool back to the public entry point.
+ * move an admin tool back to the public entry point, and with its volumes where they are now.
  *
  * @param isRendered false if it is the stored revision
  * @param files the documents that must be stored before the revision
@@ -28,35 +29,53 @@ record RestoredRevision(
     Map<DocumentName, String> files,
     List<String> warnings) {
 
-  /** Only warns if rendering fails, for example because it needs files from the user's machine. */
+  /** Unless a volume has moved, only warns if rendering fails, for example for lack of a file. */
   static RestoredRevision of(ApiContext context, StackName name, StackRevision stored) {
     ClusterState state = context.state();
     SpecStackSettings settings =
         stored
             .specSettings()
             .withVariables(state.spec(), state.stacks(), name, stored.text(), stored.values());
-    if (settings.equals(stored.specSettings())) {
+    StackRepository repository = StackRepository.of(context);
+    boolean hasMoved =
+        !new VolumePins(repository.documents())
+            .contradictedBy(name, stored.stack(), true)
+            .isEmpty();
+    if (settings.equals(stored.specSettings()) && !hasMoved) {
       return new RestoredRevision(stored, false, Map.of(), List.of());
     }
-    DeployStackRequest request =
-        new DeployStackRequest(
-            stored.file(), stored.text(), stored.values().byName(), stored.app());
+    DeployRequestParser parser =
+        new DeployRequestParser(
+            repository,
+            name,
+            settings,
+            Optional.of(stored),
+            VolumePlacement.of(context, _ -> false));
+    if (hasMoved) {
+      return render(parser, stored, true);
+    }
     try {
-      DeployRequestParser.Parsed parsed =
-          new DeployRequestParser(
-                  StackRepository.of(context),
-                  name,
-                  settings,
-                  Optional.of(stored),
-                  VolumePlacement.of(context))
-              .parse(request, state.spec(), new Attribution(stored.by(), stored.at()));
-      return new RestoredRevision(
-          parsed.revision().withOverrides(stored.overrides()), true, parsed.files(), List.of());
+      return render(parser, stored, false);
     } catch (ApiException needsOperator) {
       String warning =
           "revision %d uses old values from cluster.yml, so its admin tools may be public; to update them, run: pcctl stack deploy FILE --name %s"
               .formatted(stored.number(), name);
       return new RestoredRevision(stored, false, Map.of(), List.of(warning));
     }
+  }
+
+  /** Renders the stored file again, optionally with the local files that the revision contains. */
+  static RestoredRevision render(
+      DeployRequestParser parser, StackRevision stored, boolean withFiles) {
+    DeployRequestParser.Parsed parsed =
+        parser.parse(
+            new DeployStackRequest(
+                stored.file(), stored.text(), stored.values().byName(), stored.app()),
+            parser.placement().input().spec(),
+            new Attribution(stored.by(), stored.at()),
+            Optional.of(new StackEdit(parser.repository(), parser.name(), Optional.of(stored), 0))
+                .filter(_ -> withFiles));
+    return new RestoredRevision(
+        parsed.revision().withOverrides(stored.overrides()), true, parsed.files(), List.of());
   }
 }

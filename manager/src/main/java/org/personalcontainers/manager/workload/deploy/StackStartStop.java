@@ -11,10 +11,13 @@ import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Prop
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
-/** Stops and starts one stack. A start adds a revision only if the cluster's variables changed. */
+/**
+ * Stops and starts one stack. A start adds a revision only if variables changed or volumes moved.
+ */
 public record StackStartStop(ApiContext context, StackUpdater updater) {
   private static final String FAILED_DEPLOY_WARNING =
       "the last deployment failed, so starting the stack again will use the revision that is"
@@ -73,6 +76,7 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
   private DeployStackResult startStopped(DesiredStack.Stopped stopped, RequestContext apiRequest)
       throws InterruptedException {
     int next = StackRepository.of(context).nextNumber(updater.name());
+    StackRepository.of(context).requireCompleteData(context.state().ledger(), updater.name());
     StackRevision stored = revision(StackRepository.of(context), stopped.content());
     RestoredRevision restored = RestoredRevision.of(context, updater.name(), stored);
     if (restored.isRendered()) {
@@ -139,12 +143,18 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
     }
     var previous = updater.lookup().desired();
     context.changeReadingStore(
-        state ->
-            previous.equals(updater.lookup().desired())
-                ? new Proposal.Accepted(
-                    state.withStacks(updater.lookup().with(state.stacks(), desired)), List.of())
-                : new Proposal.Rejected(
-                    "stack \"" + updater.name() + "\" was changed concurrently"));
+        state -> {
+          if (desired instanceof DesiredStack.Running run) {
+            new VolumeLocationCheck(state, StackRepository.of(context), updater.name())
+                .checkUnclaimed(run.blockVolumeGroups());
+          }
+          return previous.equals(updater.lookup().desired())
+              ? updater.withBlockStore(
+                  new Proposal.Accepted(
+                      state.withStacks(updater.lookup().with(state.stacks(), desired)), List.of()),
+                  apiRequest)
+              : new Proposal.Rejected("stack \"" + updater.name() + "\" was changed concurrently");
+        });
     return result(Outcome.CHANGED, content, services);
   }
 }

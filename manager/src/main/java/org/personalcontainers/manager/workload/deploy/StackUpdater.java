@@ -3,10 +3,12 @@ package org.personalcontainers.manager.workload.deploy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +16,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.MountStorage;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
@@ -28,9 +31,13 @@ import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
+import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -38,17 +45,23 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.history.BlockStoreEditor;
 import org.personalcontainers.manager.store.history.LineDiff;
 import org.personalcontainers.manager.workload.check.ExternalResourceCheck;
 import org.personalcontainers.manager.workload.check.IngressStackCheck;
 import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.check.MountStorageView;
 import org.personalcontainers.manager.workload.check.NetworkChangeWarnings;
 import org.personalcontainers.manager.workload.check.RetainedDataWarnings;
 import org.personalcontainers.manager.workload.check.TraefikNameCheck;
+import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
+import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.ManualScale;
+import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackFileWriter;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRepository;
@@ -115,12 +128,17 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     // The check can contact a registry that the file names, so the file is authorized first.
     validate(revision, apiRequest);
     check.accept(revision);
+    List<MountStorage> storage =
+        new MountStorageView(context.planningInput(context.state()), name).of(revision);
     if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
-      return submit(revision, warnings, apiRequest).withMounts(parsed.mounts());
+      return submit(revision, warnings, apiRequest)
+          .withMounts(parsed.mounts())
+          .withStorage(storage);
     }
     DeployStackResult result =
         new StackFileWriter(context)
-            .commitWith(parsed.files(), () -> submit(revision, warnings, apiRequest));
+            .commitWith(parsed.files(), () -> submit(revision, warnings, apiRequest))
+            .withStorage(storage);
     return result.outcome() == Outcome.CHANGED ? result.withPasswords(parsed.generated()) : result;
   }
 
@@ -183,7 +201,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             .withVariables(
                 context.state().spec(), context.state().stacks(), name, request.text(), supplied),
         current,
-        VolumePlacement.of(context));
+        VolumePlacement.of(context, new BindSourceUploads(context)::isAbsent));
   }
 
   /** Redeploys the requested revision, or else the one before the current one. */
@@ -381,8 +399,62 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
           name, outcome, desired.content(), services, warnings, diff(revision));
     }
     lookup.checkObserved();
-    context.changeReadingStore(state -> proposal(state, revision, desired, apiRequest));
-    return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, warnings);
+    boolean backsUp = !apiRequest.isSet(ApiParameters.NO_BACKUP) && needsBackup(revision);
+    AtomicReference<Optional<OperationId>> backup = new AtomicReference<>(Optional.empty());
+    context.changeReadingStore(
+        state -> {
+          Proposal deployment = proposal(state, revision, desired, apiRequest);
+          if (!backsUp || deployment instanceof Proposal.Rejected) {
+            return deployment;
+          }
+          backup.set(Optional.of(state.ledger().operations().nextId()));
+          var action =
+              new BackupAction.BackUp(
+                  Optional.of(name),
+                  // A later rollback with data must not return to the version that this one leaves.
+                  revision.causeKind() == StackRevision.CauseKind.ROLLBACK
+                      ? BackupAction.Reason.MANUAL
+                      : BackupAction.Reason.UPDATE,
+                  Optional.of(revision.number()));
+          return new Proposal.Accepted(
+              state.withStarted(
+                  new OperationTask.Backup(action),
+                  context.attribution(apiRequest).by(),
+                  context.clock().instant()),
+              List.of(StackRepository.of(context).writePending(name, revision)));
+        });
+    return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, warnings)
+        .withBackup(Objects.requireNonNull(backup.get()));
+  }
+
+  /** The database of a deployment that has not passed its health check may give no dump. */
+  private boolean needsBackup(StackRevision next) {
+    ClusterState state = context.state();
+    return state.spec().backup().filter(backup -> !backup.paused()).isPresent()
+        && lookup.running().stream().allMatch(DesiredStack.Running::hasPassed)
+        && effectiveRevision()
+            .filter(current -> !current.isSameVersion(next))
+            .map(
+                current ->
+                    new BackupCoverage(new StackData(state, StackRepository.of(context)))
+                        .of(name, current, true))
+            .filter(covered -> !covered.parts().isEmpty())
+            .isPresent();
+  }
+
+  /**
+   * Returns the change that deploys the revision that has waited for a backup.
+   *
+   * @param state without the backup's operation
+   */
+  public Proposal deployPending(ClusterState state, String actor) {
+    RequestContext request = RequestContext.of(new Caller(actor, UserRole.ADMIN, "local"));
+    StackRevision revision = StackRepository.of(context).pending(name).orElseThrow(this::notFound);
+    return proposal(
+        state,
+        revision,
+        lookup.desired(validate(revision, request)).withSettings(revision.specSettings().content()),
+        request);
   }
 
   /** Adds the settings that differ from the deployed revision, also if the stack is stopped. */
@@ -450,6 +522,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return stackRepository
         .resolveSecrets(name, revision)
         .map(StackStateLookup::checkSize)
+        .map(new VolumeLocationCheck(context.state(), stackRepository, name)::validate)
         .map(new TraefikNameCheck(context.state(), stackRepository, name, inUse)::validate)
         .orElseThrow(() -> missingSecret(stackRepository, revision));
   }
@@ -468,15 +541,33 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       DesiredStack.Running desired,
       RequestContext apiRequest) {
     StackRepository stackRepository = StackRepository.of(context);
+    new StackData(state, stackRepository).checkNoOperation(name, revision.stack());
     boolean same = validate(revision, apiRequest).stack().content().equals(desired.content());
     StackRevisionRetention retention = StackRevisionRetention.of(context, state, name);
     return stackRepository.nextNumber(name) == revision.number() && same
-        ? new Proposal.Accepted(
-            state.withStacks(
-                lookup.with(state.stacks(), retention.withFallbacks(desired, revision))),
-            retention.writes(revision))
+        ? withBlockStore(
+            new Proposal.Accepted(
+                state.withStacks(
+                    lookup.with(state.stacks(), retention.withFallbacks(desired, revision))),
+                retention.writes(revision)),
+            apiRequest)
         : new Proposal.Rejected(
             "stack \"" + name + "\" or one of its secrets was changed concurrently");
+  }
+
+  /** The first deployment that needs the block store adds it to cluster.yml. */
+  Proposal withBlockStore(Proposal.Accepted change, RequestContext apiRequest) {
+    return BlockStoreEditor.isMissing(change.state())
+        ? BlockStoreEditor.add(
+                change, context.history(), context.clock().instant(), apiRequest.actor())
+            .orElseThrow(
+                () ->
+                    ApiException.conflict(
+                        "stack \""
+                            + name
+                            + "\" has a block volume, but cluster.yml does not allow them",
+                        "set block_volumes: true under storage: pcctl cluster edit"))
+        : change;
   }
 
   /** Removes the stack. Stacks deployed outside of pcctl are rejected. */

@@ -148,7 +148,8 @@ public final class HealthGateController {
     monitors.keySet().retainAll(watched);
     for (Deployment deployment : watched) {
       Optional<StackStatus> status = Optional.ofNullable(observed.get().get(deployment.stack()));
-      List<StackList.Service> services = StackView.services(deployment.desired(), status);
+      List<StackList.Service> services =
+          StackView.services(pass.get().input(), deployment.desired(), status);
       boolean awaitsRegistry =
           status.stream()
               .flatMap(stack -> stack.services().values().stream())

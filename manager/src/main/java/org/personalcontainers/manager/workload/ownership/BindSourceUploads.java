@@ -12,6 +12,7 @@ import org.personalcontainers.core.api.UploadResult.UploadState;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.planner.Planner;
@@ -36,6 +37,15 @@ public record BindSourceUploads(ApiContext context) {
     return mount.action() == BindMapping.Action.UPLOAD && exists(mount.path().orElseThrow())
         ? new BindMapping(mount.source(), BindMapping.Action.KEEP, mount.path())
         : mount;
+  }
+
+  /** Returns false if the path exists, or if no node can check it. */
+  public boolean isAbsent(HostPath path) {
+    try {
+      return !exists(path);
+    } catch (ApiException | InvalidValueException cannotCheck) {
+      return false;
+    }
   }
 
   boolean exists(HostPath path) {

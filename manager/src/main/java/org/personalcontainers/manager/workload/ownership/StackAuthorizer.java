@@ -176,6 +176,24 @@ public record StackAuthorizer(
     checkConflicts(name, Optional.of(revision), owner);
   }
 
+  /**
+   * The owner of a name must get neither a privileged revision, nor the data of others.
+   *
+   * @param isOwn whether the backup was made under the same name and owner
+   */
+  public void checkRestore(StackName name, StackRevision revision, boolean isOwn) {
+    checkConflicts(name, Optional.of(revision), owners.of(name));
+    if (owners.of(name).isPresent()) {
+      reject(
+          "stack \"%s\" belongs to %s, so it cannot get this backup"
+              .formatted(name, describe(owners.of(name))),
+          isOwn
+              ? privileges(name, revision)
+              : Stream.of("it is the backup of another stack or owner"),
+          "choose another name, or run: pcctl stack owner " + name + " --none");
+    }
+  }
+
   /** A rollback can restore any stored revision, so all of them must be unprivileged. */
   void checkTransfer(StackName name, UserName owner) {
     checkAccess(name);

@@ -27,7 +27,7 @@ import org.personalcontainers.manager.workload.stack.VolumePins;
 
 /** Changes the owner of one stack name. The owners of all stacks are stored in one document. */
 public record StackOwnership(ApiContext context, StackName name) {
-  private static final DocumentName DOCUMENT = new DocumentName("stack-owners");
+  public static final DocumentName DOCUMENT = new DocumentName("stack-owners");
   private static final JsonCodec<StackOwners> CODEC = JsonCodec.stored(StackOwners.class);
   private static final int MAX_ENTRIES = 1000;
 
@@ -48,7 +48,8 @@ public record StackOwnership(ApiContext context, StackName name) {
         context.dockerVolumes(context.lastPass().input(), false).values().stream()
             .flatMap(node -> node.volumes().stream().map(DockerVolumes.Volume::name));
     Stream<String> pinned =
-        new VolumePins(context.cluster().documents()).all().stream().map(VolumePins.Pin::volume);
+        new VolumePins(context.cluster().documents())
+            .entries().stream().map(VolumePins.Entry::volume);
     if (Stream.concat(volumes, pinned).anyMatch(volume -> volume.startsWith(name + "_"))
         || LocalBindPlan.directory(context.state().spec(), name)
             .filter(uploads::exists)

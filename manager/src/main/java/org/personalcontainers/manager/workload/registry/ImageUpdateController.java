@@ -80,7 +80,7 @@ public final class ImageUpdateController {
   /** Runs the checks that are due. Does nothing unless this manager is the leader. */
   public void runPass() throws InterruptedException {
     Optional<ReconcilePass> pass = context.cluster().lastPass();
-    if (pass.isEmpty()) {
+    if (pass.isEmpty() || pass.get().input().spec().isPaused()) {
       return;
     }
     if (pass.get().term() != term) {

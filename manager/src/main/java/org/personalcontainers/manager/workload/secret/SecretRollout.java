@@ -71,7 +71,8 @@ record SecretRollout(
                     run.settings(),
                     retention.lastRunRevision(),
                     Optional.of(gate(run)),
-                    run.earlierUpdates()))
+                    run.earlierUpdates(),
+                    run.blockVolumes()))
         .map(run -> retention.observed().map(stack -> stack.startDeployment(run)).orElse(run));
   }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.api.BindMapping;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackRequest.BindSource;
@@ -20,6 +21,7 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.yaml.LocalBindRewriter;
 import org.personalcontainers.core.compose.yaml.LocalBindRewriter.Replacement;
+import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -93,9 +95,35 @@ public final class LocalBindPlan {
     return new RenderedStack(rendered.compose(), all, rendered.secrets());
   }
 
-  /** Assumes that no path exists yet. */
-  public List<BindMapping> mappings() {
-    return List.copyOf(mappings);
+  /** Returns the directories for which the client has nothing to upload. */
+  public Set<HostPath> withoutContent() {
+    return mappings.stream()
+        .filter(mapping -> mapping.action() == BindMapping.Action.CREATE)
+        .flatMap(mapping -> mapping.path().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Omits the paths that have become volumes in the placed file. Assumes that no path exists yet.
+   */
+  public List<BindMapping> mappings(ComposeFile placed) {
+    List<HostPath> mounted =
+        VolumeMount.all(placed, stack).stream()
+            .flatMap(mount -> mount.directory().stream())
+            .toList();
+    return mappings.stream()
+        .filter(mapping -> mapping.path().map(mounted::contains).orElse(true))
+        .toList();
+  }
+
+  /** Returns the directory of a named volume that is shared. */
+  public static HostPath sharedDirectory(ClusterSpec spec, StackName stack, String volume) {
+    try {
+      return VolumeMount.sharedDirectory(
+          volume(spec).mount().resolve("services/" + stack), stack, volume);
+    } catch (InvalidValueException e) {
+      throw ApiException.unprocessable(e.problem(), e.remedy());
+    }
   }
 
   public static HostPath target(ClusterSpec spec, StackName stack, BindSourcePath source) {
@@ -124,7 +152,7 @@ public final class LocalBindPlan {
         .orElseThrow(
             () ->
                 ApiException.conflict(
-                    "a relative bind mount needs a cluster volume with the standard directories,"
+                    "a relative bind mount or a shared volume needs a cluster volume with the standard directories,"
                         + " and cluster.yml has none",
                     "use an absolute path that exists on the nodes, or add a volume under storage:"
                         + " pcctl cluster edit"));

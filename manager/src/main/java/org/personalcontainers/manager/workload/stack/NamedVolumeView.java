@@ -7,24 +7,38 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.VolumeList.NamedState;
 import org.personalcontainers.core.api.VolumeList.NamedVolume;
+import org.personalcontainers.core.compose.StorageKind;
+import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.manager.control.request.ApiContext;
 
-/** Lists the named volumes that the nodes report, and those recorded for unreachable nodes. */
+/** Lists the block volumes, the volumes that the nodes report, and those of unreachable nodes. */
 public record NamedVolumeView(ApiContext context) {
   public List<NamedVolume> all(PlanningInput input) {
     SortedMap<NodeName, DockerVolumes> reported = context.dockerVolumes(input, true);
-    List<VolumePins.Pin> pins = new VolumePins(context.cluster().documents()).all();
-    List<NamedVolume> volumes = new ArrayList<>();
+    VolumePins records = new VolumePins(context.cluster().documents());
+    List<VolumePins.Pin> pins = records.all();
+    List<NamedVolume> volumes = new ArrayList<>(blockVolumes(input));
+    List<String> bindings =
+        input.ledger().blocks().volumes().keySet().stream()
+            .map(BlockVolumeName::dockerVolume)
+            .toList();
     reported.forEach(
         (node, found) ->
-            found.volumes().forEach(volume -> volumes.add(describe(node, volume, pins))));
+            found.volumes().stream()
+                .filter(volume -> !bindings.contains(volume.name()))
+                .forEach(volume -> volumes.add(describe(node, volume, pins))));
     for (VolumePins.Pin pin : pins) {
       if (!reported.containsKey(pin.node()) && input.spec().nodes().containsKey(pin.node())) {
         volumes.add(
-            new NamedVolume(
+            NamedVolume.local(
                 pin.volume(),
                 pin.node(),
                 Optional.of(pin.stack().value()),
@@ -32,14 +46,92 @@ public record NamedVolumeView(ApiContext context) {
                 NamedState.UNREACHABLE));
       }
     }
-    volumes.sort(Comparator.comparing(NamedVolume::name).thenComparing(NamedVolume::node));
+    Copies copies = Copies.of(input, VolumeSpec.DEFAULT_MOUNT);
+    for (VolumePins.Entry entry : records.entries()) {
+      if (entry.kind() == StorageKind.SHARED) {
+        volumes.add(
+            new NamedVolume(
+                entry.volume(),
+                entry.kind(),
+                Optional.empty(),
+                Optional.of(entry.stack().value()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                copies.configured(),
+                copies.online(),
+                NamedState.AVAILABLE));
+      }
+    }
+    volumes.sort(
+        Comparator.comparing(NamedVolume::name).thenComparing(volume -> volume.node().toString()));
+    return volumes;
+  }
+
+  /** The copies of the volume at a mount point. An arbiter is not a copy. */
+  private record Copies(int configured, int online) {
+    static Copies of(PlanningInput input, HostPath mount) {
+      Optional<VolumeSpec> spec =
+          input.spec().storage().volumes().values().stream()
+              .filter(volume -> volume.mount().equals(mount))
+              .findFirst();
+      return spec.flatMap(volume -> input.volume(volume.name()))
+          .map(volume -> volume.bricks().subList(0, volume.bricks().size() - volume.arbiters()))
+          .map(
+              bricks ->
+                  new Copies(
+                      bricks.size(),
+                      (int)
+                          bricks.stream()
+                              .filter(brick -> brick.state() == Brick.State.ONLINE)
+                              .count()))
+          .orElse(new Copies(spec.map(VolumeSpec::replicas).orElse(1), 0));
+    }
+  }
+
+  private static List<NamedVolume> blockVolumes(PlanningInput input) {
+    BlockPlacement placement = new BlockPlacement(input);
+    Copies copies = Copies.of(input, BlockVolumeName.STORE_MOUNT);
+    List<NamedVolume> volumes = new ArrayList<>();
+    input
+        .ledger()
+        .blocks()
+        .volumes()
+        .forEach(
+            (name, record) -> {
+              Optional<BlockStatus> status = record.holder().flatMap(placement::status);
+              Optional<BlockStatus.Device> device =
+                  status
+                      .flatMap(known -> known.device(name))
+                      .filter(found -> found.state() == BlockStatus.State.MOUNTED);
+              Optional<BlockPlacement.Claim> claim =
+                  Optional.ofNullable(placement.claims().get(name));
+              NamedState needed =
+                  device.isPresent() && placement.belongsOn(name, record.node())
+                      ? NamedState.IN_USE
+                      : NamedState.ATTACHING;
+              volumes.add(
+                  new NamedVolume(
+                      name.value(),
+                      StorageKind.BLOCK,
+                      record.holder(),
+                      Optional.of(record.stack().value()),
+                      device.map(BlockStatus.Device::sizeBytes),
+                      device.map(BlockStatus.Device::usedPercent),
+                      claim.map(found -> found.group().limitBytes().get(name)),
+                      copies.configured(),
+                      copies.online(),
+                      record.held() && status.isEmpty()
+                          ? NamedState.UNREACHABLE
+                          : claim.map(_ -> needed).orElse(NamedState.UNUSED)));
+            });
     return volumes;
   }
 
   /** A volume that was created outside of a stack has no stack label. */
   private static NamedVolume describe(
       NodeName node, DockerVolumes.Volume volume, List<VolumePins.Pin> pins) {
-    return new NamedVolume(
+    return NamedVolume.local(
         volume.name(),
         node,
         volume

@@ -95,9 +95,10 @@ public record StackFileRepository(SortedMap<DocumentName, StoredDocument> docume
   List<DocumentWrite> deleteUnused() {
     Set<DocumentName> used = new HashSet<>();
     for (StackName name : stacks()) {
-      for (StackRevision revision : new StackRepository(documents).revisions(name)) {
-        referenced(name, revision.stack()).map(Chunk::name).forEach(used::add);
-      }
+      StackRepository repository = new StackRepository(documents);
+      Stream.concat(repository.revisions(name).stream(), repository.pending(name).stream())
+          .flatMap(revision -> referenced(name, revision.stack()))
+          .forEach(chunk -> used.add(chunk.name()));
     }
     return stored()
         .filter(document -> !used.contains(document.name()))

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.manager.control.reconciler.CommitResult;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
@@ -26,15 +25,15 @@ public record StackFileWriter(ApiContext context) {
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(15);
   private static final int MAX_WRITES = DocumentSet.MAX_COMMIT_WRITES / 2;
 
-  public interface Change {
-    DeployStackResult commit() throws InterruptedException;
+  public interface Change<R> {
+    R commit() throws InterruptedException;
   }
 
   /** Stores the files, commits the change, and then deletes the files that no revision uses. */
-  public DeployStackResult commitWith(Map<DocumentName, String> files, Change change)
+  public <R> R commitWith(Map<DocumentName, String> files, Change<R> change)
       throws InterruptedException {
     if (files.isEmpty()) {
-      DeployStackResult result = change.commit();
+      R result = change.commit();
       cleanUp();
       return result;
     }
@@ -62,7 +61,8 @@ public record StackFileWriter(ApiContext context) {
     }
   }
 
-  private void store(Map<DocumentName, String> files) throws InterruptedException {
+  /** Adds the documents that do not exist, in as many commits as they need. */
+  public void store(Map<DocumentName, String> files) throws InterruptedException {
     List<DocumentWrite> batch = new ArrayList<>();
     for (Map.Entry<DocumentName, String> file : files.entrySet()) {
       if (!context.cluster().documents().containsKey(file.getKey())) {

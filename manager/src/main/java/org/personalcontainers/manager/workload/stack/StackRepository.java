@@ -19,14 +19,19 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 
 /**
@@ -37,6 +42,8 @@ import org.personalcontainers.manager.store.secret.SecretRepository;
 public record StackRepository(
     SortedMap<DocumentName, StoredDocument> documents,
     SortedMap<SecretName, ClusterSecret> secretOverrides) {
+  private static final String PENDING_KIND = "stack-pending";
+
   /** The number of latest revisions that are kept, whatever their cause. */
   private static final int MAX_REVISIONS = 10;
 
@@ -190,6 +197,65 @@ public record StackRepository(
         .map(SecretReferences.Resolved::stack);
   }
 
+  /** Returns the revision that waits for a backup. It can remain after its operation has ended. */
+  public Optional<StackRevision> pending(StackName stack) {
+    return Optional.ofNullable(documents.get(DocumentName.of(PENDING_KIND, stack)))
+        .flatMap(StackRepository::read);
+  }
+
+  public DocumentWrite writePending(StackName stack, StackRevision revision) {
+    DocumentName name = DocumentName.of(PENDING_KIND, stack);
+    return new DocumentWrite.Put(
+        name, DocumentWrite.revisionIn(documents, name), revision.encode());
+  }
+
+  public Optional<DocumentWrite> deletePending(StackName stack) {
+    return delete(DocumentName.of(PENDING_KIND, stack));
+  }
+
+  /** Returns the names of the documents that make up a revision, including its secrets. */
+  public static List<DocumentName> documentsOf(StackName stack, StackRevision revision) {
+    return Stream.of(
+            Stream.of(StackRevision.name(stack, revision.number())),
+            StackFileRepository.referenced(stack, revision.stack())
+                .map(StackFileRepository.Chunk::name),
+            revision.secretUses().references().keySet().stream().map(SecretRecord::name))
+        .flatMap(names -> names)
+        .toList();
+  }
+
+  /**
+   * Returns the restore that has left the stack with only a part of its data, until it is deployed
+   * again.
+   */
+  public Optional<Operation> interruptedRestore(Ledger ledger, StackName stack) {
+    return ledger.operations().unfinished().stream()
+        .filter(
+            it ->
+                it.task() instanceof OperationTask.Backup task
+                    && task.writes()
+                    && task.action().stack().equals(Optional.of(stack)))
+        .filter(
+            it ->
+                it.finishedAt()
+                    .flatMap(
+                        end ->
+                            newestFirst(stack).findFirst().filter(last -> !last.at().isAfter(end)))
+                    .isPresent())
+        .findFirst();
+  }
+
+  /** Throws after an {@link #interruptedRestore}. */
+  public void requireCompleteData(Ledger ledger, StackName stack) {
+    Operation restore = interruptedRestore(ledger, stack).orElse(null);
+    if (restore != null) {
+      throw ApiException.conflict(
+          "operation %s has restored only a part of the data of stack %s"
+              .formatted(restore.id(), stack),
+          "repeat it: pcctl backup restore " + stack);
+    }
+  }
+
   public int nextNumber(StackName stack) {
     return documents(stack).stream().mapToInt(StackRepository::number).max().orElse(0) + 1;
   }
@@ -294,8 +360,10 @@ public record StackRepository(
 
   /** Deletes all revisions of the stack. */
   public List<DocumentWrite> deleteRevisions(StackName stack) {
-    return documents(stack).stream()
-        .<DocumentWrite>map(old -> new DocumentWrite.Delete(old.name(), old.revision()))
+    return Stream.concat(
+            documents(stack).stream()
+                .map(old -> new DocumentWrite.Delete(old.name(), old.revision())),
+            deletePending(stack).stream())
         .toList();
   }
 }

@@ -212,7 +212,7 @@ public record StackRevision(
   }
 
   /** Compares the file and the images. Scaling and restarting do not change the version. */
-  boolean isSameVersion(StackRevision other) {
+  public boolean isSameVersion(StackRevision other) {
     return original().equals(other.original())
         && overridden(ServiceOverride::image).equals(other.overridden(ServiceOverride::image));
   }

@@ -17,6 +17,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.StackName;
@@ -147,13 +148,14 @@ public record StackStateLookup(ApiContext context, StackName name) {
 
   /** Returns the desired state that runs the given content from now on. */
   public DesiredStack.Running desired(SecretReferences.Resolved resolved) {
-    return desired(resolved, observed());
+    return desired(name, resolved, observed());
   }
 
   public static DesiredStack.Running desired(
-      SecretReferences.Resolved resolved, Optional<StackStatus> existing) {
+      StackName name, SecretReferences.Resolved resolved, Optional<StackStatus> existing) {
     DesiredStack.Running deployment =
-        new DesiredStack.Running(resolved.stack().content(), resolved.services(), 0);
+        new DesiredStack.Running(resolved.stack().content(), resolved.services(), 0)
+            .withBlockVolumes(NamedVolumes.blockGroups(resolved.stack(), name));
     return existing.map(stack -> stack.startDeployment(deployment)).orElse(deployment);
   }
 
@@ -172,7 +174,8 @@ public record StackStateLookup(ApiContext context, StackName name) {
               run.settings(),
               run.lastGoodRevision(),
               run.gate(),
-              run.earlierUpdates());
+              run.earlierUpdates(),
+              run.blockVolumes());
       case DesiredStack.Stopped stopped -> new DesiredStack.Stopped(content, stopped.settings());
       case DesiredStack.Removed removed -> removed;
     };

@@ -27,6 +27,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
@@ -161,7 +162,7 @@ public record StackView(
 
   private StackList.Stack fromServices(
       StackName name, DesiredStack.Running run, Optional<StackStatus> observed) {
-    List<StackList.Service> services = services(run, observed);
+    List<StackList.Service> services = services(input, run, observed);
     State worst =
         services.stream().map(StackList.Service::state).max(BY_SEVERITY).orElse(State.STARTING);
     Optional<String> reason = worst == State.RUNNING ? Optional.empty() : deployError.apply(name);
@@ -297,7 +298,7 @@ public record StackView(
 
   /** Compares the observed services with the desired ones. */
   public static List<StackList.Service> services(
-      DesiredStack.Running run, Optional<StackStatus> observed) {
+      PlanningInput input, DesiredStack.Running run, Optional<StackStatus> observed) {
     SortedMap<ServiceName, ServiceStatus> existing =
         observed.map(StackStatus::services).orElseGet(Collections::emptySortedMap);
     TreeSet<ServiceName> names = new TreeSet<>(run.services().keySet());
@@ -310,7 +311,36 @@ public record StackView(
                     Optional.ofNullable(run.services().get(service)),
                     Optional.ofNullable(existing.get(service)),
                     run))
+        .map(service -> awaitingVolume(input, run, service))
         .toList();
+  }
+
+  /** Swarm reports an error for a task that only waits until its block volume is mounted. */
+  private static StackList.Service awaitingVolume(
+      PlanningInput input, DesiredStack.Running run, StackList.Service service) {
+    return run.blockVolumeGroups().stream()
+        .filter(_ -> service.state() == State.STARTING || service.state() == State.FAILED)
+        .filter(group -> group.services().contains(service.name()))
+        .flatMap(group -> group.volumes().stream())
+        .filter(
+            volume ->
+                input.swarm().stream()
+                    .flatMap(view -> view.cluster().nodes().values().stream())
+                    .noneMatch(
+                        node ->
+                            node.state() == SwarmNode.State.READY
+                                && node.labels().containsKey(volume.label())))
+        .findFirst()
+        .map(
+            volume ->
+                new StackList.Service(
+                    service.name(),
+                    service.image(),
+                    service.running(),
+                    service.desired(),
+                    State.STARTING,
+                    "waiting for block volume " + volume))
+        .orElse(service);
   }
 
   private static final Comparator<State> BY_SEVERITY =

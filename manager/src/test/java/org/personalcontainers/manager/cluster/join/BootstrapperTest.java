@@ -32,7 +32,10 @@ import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.manager.cluster.spec.SpecStackDeployer;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 import org.personalcontainers.manager.control.preview.MachineFixtures;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.Stopwatch;
+import org.personalcontainers.manager.store.history.BlockStoreEditor;
+import org.personalcontainers.manager.store.history.SpecHistory;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.join.BootstrapClaimResponse;
@@ -164,6 +167,22 @@ class BootstrapperTest {
     String compose =
         new StackRepository(store.documents()).revisions(core).getFirst().stack().compose();
     assertTrue(compose.contains("admin.example.org"), compose);
+  }
+
+  @Test
+  void addsBlockStoreForInitialStack() throws Exception {
+    String yaml =
+        """
+        cluster: home
+        nodes: {pi1: {address: 192.168.1.11}, pi2: {address: 192.168.1.12}, pi3: {address: 192.168.1.13}}
+        stacks: {postgres: {}}
+        """;
+    ClusterState state =
+        assertInstanceOf(Bootstrapper.Result.Created.class, bootstrap(Optional.of(yaml))).state();
+    assertTrue(BlockStoreEditor.isNeeded(state));
+    assertTrue(state.spec().storage().hasBlockStore());
+    assertEquals(
+        yaml + "storage: {block_volumes: true}\n", new SpecHistory(store.documents()).yaml(state));
   }
 
   @Test

@@ -77,9 +77,11 @@ class DrainCheckTest {
   }
 
   @Test
-  void dryRunListsServiceWithNamedVolume() throws InterruptedException {
+  void dryRunListsServiceWithLocalVolume() throws InterruptedException {
     ApiFixture fixture = ApiFixture.of("stack-runs");
-    deploy(fixture, "services: {db: {image: 'db:1', volumes: ['data:/d']}}\nvolumes: {data: {}}");
+    deploy(
+        fixture,
+        "services: {db: {image: 'db:1', volumes: ['data:/d']}}\nvolumes: {data: {x-storage: local}}");
     assertEquals(1, stopWarnings(fixture, "pi1").size());
     assertEquals(List.of(), stopWarnings(fixture, "pi2"));
   }

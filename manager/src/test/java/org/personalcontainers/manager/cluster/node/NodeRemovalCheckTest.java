@@ -3,6 +3,7 @@ package org.personalcontainers.manager.cluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -22,9 +23,11 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanSubject;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.VolumeId;
@@ -63,6 +66,20 @@ class NodeRemovalCheckTest {
         ApplySpecResult.Outcome.CHANGED,
         read(ApplySpecResult.class, remove(fixture, RequestTarget.of("/v1/nodes/pi4"))).outcome());
     assertTrue(isRemoved(fixture));
+  }
+
+  @Test
+  void rejectsRemovalUntilNodeHasReleasedItsBlockVolume() throws InterruptedException {
+    BlockVolumeName volume = new BlockVolumeName("shop_data");
+    RequestTarget target = RequestTarget.of("/v1/nodes/pi4");
+    var assigned = new LedgerEntry.BlockAssigned(volume, new StackName("shop"), PI4, 1);
+    fixture.cluster().change(StateChangeRequest.writing(assigned));
+
+    assertEquals(409, remove(fixture, target).status());
+
+    var released = new LedgerEntry.BlockReleased(volume, PI4, 1, false);
+    fixture.cluster().change(StateChangeRequest.writing(released));
+    assertNotEquals(409, remove(fixture, target).status());
   }
 
   private static List<String> steps(ApplySpecResult specChange) {

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.cluster.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.monitoring.health.GoldenWording.assertWording;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -17,11 +18,19 @@ import org.personalcontainers.core.api.RecoveryDiagnosis;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.StateVersion;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.LedgerWriter;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.control.agents.NodeSurvey;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.state.LocalStore;
+import org.personalcontainers.manager.store.DocumentSet;
 
 class RecoveryCheckTest {
   private static final NodeName PI1 = new NodeName("pi1");
@@ -89,6 +98,24 @@ class RecoveryCheckTest {
     assertRefused(
         "pi3 has a newer copy",
         check(true, damaged(new StateVersion(1, 4, 91)), damaged(new StateVersion(1, 5, 80))));
+  }
+
+  @Test
+  void reportsThatBlockVolumeOfLostNodeMoves() {
+    ClusterState state = ApiFixture.of("nothing-to-do").cluster().state().orElseThrow();
+    var assigned =
+        new LedgerEntry.BlockAssigned(
+            new BlockVolumeName("shop_data"), new StackName("shop"), PI2, 1);
+    var written = (LedgerWriter.Outcome.Written) LedgerWriter.write(state.ledger(), assigned);
+    var copy = new LocalStore.Copy(VERSION, Optional.empty(), DocumentSet.EMPTY, List.of());
+    var losses =
+        new RecoveryLosses(
+            copy,
+            state.with(written.ledger()),
+            check(false, DOWN, DOWN),
+            new TreeSet<>(List.of(PI2, PI3)));
+
+    assertWording(String.join("\n", losses.warnings(RecoveryDiagnosis.Situation.QUORUM_LOST)));
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.personalcontainers.core.health.StateVersion;
@@ -22,6 +23,7 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -264,6 +266,13 @@ public final class FakeClusterAccess implements ClusterAccess {
   /** Marks a step as requiring manual action. */
   public synchronized void markStuck(NodeStep step, StepResult.Blocked reason) {
     stuck.put(step, reason);
+  }
+
+  public final Map<BlockVolumeName, NodeName> ioErrors = new ConcurrentHashMap<>();
+
+  @Override
+  public Map<BlockVolumeName, NodeName> ioErrors() {
+    return Map.copyOf(ioErrors);
   }
 
   @Override

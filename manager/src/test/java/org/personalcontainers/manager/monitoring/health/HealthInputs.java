@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.NetworkHealth;
@@ -240,9 +241,13 @@ final class HealthInputs {
         List.copyOf(open));
   }
 
-  /** Runs all checks, without their delays. */
+  /**
+   * Runs all checks, without their delays. Omits the advice that every cluster with a stack gets.
+   */
   List<Finding> findings() {
-    return HealthChecks.evaluate(build());
+    return HealthChecks.evaluate(build()).stream()
+        .filter(it -> it.code() != FindingCode.BACKUP_NOT_CONFIGURED)
+        .toList();
   }
 
   /** Runs all checks, and returns each finding as in {@code NODE_UNREACHABLE node/pi2}. */

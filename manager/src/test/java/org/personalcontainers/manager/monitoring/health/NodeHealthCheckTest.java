@@ -85,11 +85,11 @@ class NodeHealthCheckTest {
   }
 
   @Test
-  void listsNamedVolumesBeforeSuggestingReplacement() throws InterruptedException {
+  void listsLocalVolumesBeforeSuggestingReplacement() throws InterruptedException {
     StackApiFixture api = new StackApiFixture();
     api.deploy(
         "shop",
-        "services: {db: {image: 'postgres:17', volumes: ['data:/data'], deploy: {placement: {constraints: [node.hostname == pi2]}}}}\nvolumes: {data: {}}\n",
+        "services: {db: {image: 'postgres:17', volumes: ['data:/data'], deploy: {placement: {constraints: [node.hostname == pi2]}}}}\nvolumes: {data: {x-storage: local}}\n",
         Map.of());
 
     String remedy = remedy(dead(HealthInputs.of(api.cluster()), HealthInputs.PI2));

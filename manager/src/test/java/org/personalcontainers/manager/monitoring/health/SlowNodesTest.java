@@ -78,6 +78,7 @@ class SlowNodesTest {
   private List<FindingCode> findings() throws InterruptedException {
     return monitor.report(monitor.verifiedSnapshot()).findings().stream()
         .map(Finding::code)
+        .filter(code -> code != FindingCode.BACKUP_NOT_CONFIGURED)
         .toList();
   }
 

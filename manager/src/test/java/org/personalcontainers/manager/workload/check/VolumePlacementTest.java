@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.VolumeList;
@@ -26,6 +27,11 @@ import org.personalcontainers.transport.identity.RemotePeer;
 /** The cluster has the nodes pi1, pi2 and pi3. Only pi2 has the label "media". */
 class VolumePlacementTest {
   private final StackApiFixture stacks = new StackApiFixture();
+
+  @BeforeEach
+  void keepVolumesLocal() throws InterruptedException, IOException {
+    stacks.applySpec("storage: {block_volumes: false}\n");
+  }
 
   private static String database(String deploy) {
     return "services: {db: {image: 'db:1', volumes: ['data:/data'], deploy: {%s}}}\n"
@@ -117,7 +123,7 @@ class VolumePlacementTest {
     assertEquals("{shop_data=pi3}", pins("shop"));
     assertEquals(
         List.of(
-            new VolumeList.NamedVolume(
+            VolumeList.NamedVolume.local(
                 "shop_data",
                 new NodeName("pi3"),
                 Optional.of("shop"),

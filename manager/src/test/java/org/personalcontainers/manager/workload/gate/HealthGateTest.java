@@ -448,7 +448,7 @@ class HealthGateTest {
   @Test
   void rollbackRestoresNodeOfNamedVolume() throws InterruptedException {
     String file =
-        "services: {db: {image: 'db:1', volumes: ['data:/d'], deploy: {%s}}}\nvolumes: {data: {}}";
+        "services: {db: {image: 'db:1', volumes: ['data:/d'], deploy: {%s}}}\nvolumes: {data: {x-storage: local}}";
     deploy(file.formatted(""));
     advance(6);
     deploy(file.formatted("placement: {constraints: [node.hostname == pi2]}"));

@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.core.plan;
 
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ public record PlacementConstraints(List<String> constraints) {
   }
 
   /** Returns whether every constraint is on an attribute that is known here. */
-  boolean areDecidable(SwarmNode node) {
+  public boolean areDecidable(SwarmNode node) {
     return parsed().allMatch(constraint -> attributeEquals(node, constraint).isPresent());
   }
 

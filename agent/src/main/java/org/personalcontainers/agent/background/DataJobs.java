@@ -1,0 +1,261 @@
+package org.personalcontainers.agent.background;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.DockerResults;
+import org.personalcontainers.core.json.DataUsage;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
+
+/** The jobs that measure, copy and delete the data of stacks. */
+final class DataJobs {
+  /** Longer than the grace period of nearly all services. */
+  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(6);
+
+  private final JobContext context;
+  private final DockerApiClient docker =
+      new DockerApiClient(Path.of("/run/docker.sock"), Duration.ofMinutes(1));
+
+  DataJobs(JobContext context) {
+    this.context = context;
+  }
+
+  String measure(DataLocation location) throws IOException {
+    Path directory = directory(location);
+    Path disk =
+        location instanceof DataLocation.Block
+            ? Path.of(BlockVolumeName.STORE_MOUNT.value())
+            : nearestExisting(directory);
+    long free = Files.getFileStore(disk).getUsableSpace();
+    if (Files.notExists(directory)) {
+      return new DataUsage(0, 0, free).encode();
+    }
+    requireDirectory(directory);
+    return new DataUsage(du("--inodes", directory) - 1, du("-B1", directory), free).encode();
+  }
+
+  /** The exit code is 1 if a running service deletes a file at the same time. */
+  long du(String unit, Path directory) throws IOException {
+    List<String> argv = List.of("du", "--summarize", unit, directory.toString());
+    if (context.runner().run(Duration.ofDays(1), argv) instanceof CommandRunner.Exited exited
+        && exited.stdout().contains("\t")) {
+      return Long.parseLong(exited.stdout().substring(0, exited.stdout().indexOf('\t')));
+    }
+    throw new IOException("du cannot read " + directory);
+  }
+
+  /** Also waits for Docker to start. */
+  String awaitUnused(List<DataLocation> locations) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
+    while (true) {
+      try {
+        requireUnused(locations);
+        return "";
+      } catch (IOException e) {
+        if (System.nanoTime() - deadline > 0) {
+          throw e;
+        }
+        Thread.sleep(500);
+      }
+    }
+  }
+
+  void requireUnused(List<DataLocation> locations) throws IOException {
+    for (JsonNode container : body(docker.get("/containers/json"))) {
+      for (DataLocation location : locations) {
+        if (container.path("Mounts").valueStream().anyMatch(mount -> uses(mount, location))) {
+          throw new IOException(
+              "container %s uses %s; stop it and try again"
+                  .formatted(
+                      container.at("/Names/0").asText().replaceFirst("^/", ""),
+                      location.description()));
+        }
+      }
+    }
+  }
+
+  boolean uses(JsonNode mount, DataLocation location) {
+    String volume = mount.path("Name").asText();
+    return switch (location) {
+      case DataLocation.Block(var name) -> volume.equals(name.dockerVolume());
+      case DataLocation.Local local -> volume.equals(local.name());
+      case DataLocation.Shared shared ->
+          Path.of(boundPath(mount)).normalize().startsWith(shared.path().value());
+    };
+  }
+
+  /** A Docker volume can bind a directory too. */
+  private String boundPath(JsonNode mount) {
+    return mount.has("Name")
+            && docker.get("/volumes/" + mount.path("Name").asText())
+                instanceof DockerApiResponse.Ok(JsonNode volume)
+        ? volume.at("/Options/device").asText()
+        : mount.path("Source").asText();
+  }
+
+  String copy(BackgroundJob.CopyFiles job) throws IOException {
+    Path from = directory(job.from());
+    requireDirectory(from);
+    Path to = create(job.to());
+    FileTreeCopy copy = new FileTreeCopy(from, to, context);
+    FileStore disk = Files.getFileStore(to);
+    long free = disk.getUsableSpace();
+    try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+      var _ =
+          timer.scheduleWithFixedDelay(
+              () -> report(disk, free, job.bytes()), 3, 3, TimeUnit.SECONDS);
+      copy.copy();
+    }
+    sync(job.to());
+    copy.verify();
+    requireUnused(List.of(job.from(), job.to()));
+    return "";
+  }
+
+  /** Returns the directory, which exists afterwards. */
+  Path create(DataLocation location) throws IOException {
+    if (location instanceof DataLocation.Local local) {
+      context.run("docker", "volume", "create", local.name());
+    }
+    Path directory = directory(location);
+    if (location instanceof DataLocation.Shared) {
+      Files.createDirectories(directory);
+    }
+    requireDirectory(directory);
+    return directory;
+  }
+
+  void sync(DataLocation location) throws IOException {
+    String directory = directory(location).toString();
+    if (location instanceof DataLocation.Shared) {
+      // FUSE does not pass the synchronization of a whole file system on to the bricks.
+      context.run("find", directory, "-type", "f,d", "-exec", "sync", "{}", "+");
+    } else {
+      context.run("sync", "--file-system", directory);
+    }
+  }
+
+  /** Returns the running containers of this node that have the label, given as NAME=VALUE. */
+  List<JsonNode> containers(String label) throws IOException {
+    return body(docker.get(DockerApiClient.filtered("/containers/json", "label", List.of(label))))
+        .valueStream()
+        .toList();
+  }
+
+  /** Estimates the progress from the space that the target's disk has lost. */
+  private void report(FileStore disk, long freeBefore, long total) {
+    try {
+      context.progress(Math.clamp(freeBefore - disk.getUsableSpace(), 0, total), total);
+    } catch (IOException copyFailsToo) {
+      // The copy reports the error.
+    }
+  }
+
+  String delete(DataLocation location) throws IOException {
+    requireUnused(List.of(location));
+    switch (location) {
+      case DataLocation.Block(var name) -> {
+        requireMounted(BlockVolumeName.STORE_MOUNT);
+        // The other files remain from an interrupted creation.
+        context.run("sh", "-c", "rm -f -- \"$1\".new-* \"$1\"", "sh", name.image().value());
+        context.run("sync", BlockVolumeName.STORE_MOUNT.value());
+      }
+      case DataLocation.Local local -> deleteVolume(local);
+      case DataLocation.Shared shared -> {
+        context.run("rm", "-rf", "--one-file-system", directory(shared).toString());
+        context.run("sync", nearestExisting(directory(shared)).toString());
+      }
+    }
+    return "";
+  }
+
+  /** Swarm keeps the containers of old tasks, and Docker deletes no volume that has one. */
+  private void deleteVolume(DataLocation.Local local) throws IOException {
+    Path directory = directory(local);
+    String task = "label=com.docker.swarm.task.id";
+    String ids = context.run("docker", "ps", "-aq", "-f", task, "-f", "volume=" + local.name());
+    for (String id : ids.lines().toList()) {
+      context.run("docker", "rm", "--force", id);
+    }
+    context.run("docker", "volume", "rm", "--force", local.name());
+    if (Files.exists(directory)) {
+      throw new IOException("Docker has kept the volume; remove the containers that use it");
+    }
+    context.run("sync", "--file-system", nearestExisting(directory).toString());
+  }
+
+  /** Throws unless the file system that holds the directory is mounted. It can be missing. */
+  Path directory(DataLocation location) throws IOException {
+    return switch (location) {
+      case DataLocation.Block(var name) -> {
+        requireMounted(name.mountPoint());
+        yield Path.of(name.dataDirectory().value());
+      }
+      case DataLocation.Local(String name, _) -> {
+        if (docker.get("/volumes/" + name) instanceof DockerApiResponse.Ok(JsonNode volume)
+            && !(volume.path("Driver").asText().equals("local")
+                && volume.path("Options").isEmpty())) {
+          throw new IOException("Docker volume " + name + " has a driver or options");
+        }
+        yield Path.of(
+            body(docker.get("/info")).path("DockerRootDir").asText(), "volumes", name, "_data");
+      }
+      case DataLocation.Shared(var mount, var path) -> {
+        requireMounted(mount);
+        yield withoutLinks(Path.of(mount.value()), Path.of(path.value()));
+      }
+    };
+  }
+
+  /** A container can create a link to any directory of the node. */
+  static Path withoutLinks(Path root, Path path) throws IOException {
+    for (Path part = path; part != null && !part.equals(root); part = part.getParent()) {
+      if (Files.isSymbolicLink(part)) {
+        throw new IOException(part + " is a symbolic link");
+      }
+    }
+    return path;
+  }
+
+  private void requireMounted(HostPath point) throws IOException {
+    if (!isMounted(point)) {
+      throw new IOException(point + " is not mounted");
+    }
+  }
+
+  boolean isMounted(HostPath point) {
+    List<String> test = List.of("mountpoint", "--quiet", point.value());
+    return context.runner().run(STOP_TIMEOUT, test) instanceof CommandRunner.Exited(int code, _, _)
+        && code == 0;
+  }
+
+  private static void requireDirectory(Path path) throws IOException {
+    if (!Files.isDirectory(path)) {
+      throw new IOException(path + " is missing or is not a directory");
+    }
+  }
+
+  static Path nearestExisting(Path path) {
+    Path parent = path.getParent();
+    return parent == null || Files.exists(path) ? path : nearestExisting(parent);
+  }
+
+  private static JsonNode body(DockerApiResponse response) throws IOException {
+    if (response instanceof DockerApiResponse.Ok(JsonNode body)) {
+      return body;
+    }
+    throw new IOException("Docker did not respond: " + DockerResults.reason(response));
+  }
+}

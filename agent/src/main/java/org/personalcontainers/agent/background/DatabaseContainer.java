@@ -1,0 +1,241 @@
+package org.personalcontainers.agent.background;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.personalcontainers.agent.backup.Restic;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.system.JobFiles;
+import org.personalcontainers.core.compose.DatabaseEngine;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.SavedPart;
+import org.personalcontainers.core.process.CommandRunner;
+
+/** Loads a dump with a temporary container that is like the service's, and has no network. */
+record DatabaseContainer(JobContext context, Restic restic, JobId id) {
+  /** The name of the {@link Template} in the overlay of a dump. */
+  static final String TEMPLATE_FILE = "container.json";
+
+  private static final JsonCodec<Template> CODEC = JsonCodec.stored(Template.class);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+  private static final String LIST_FILES =
+      "for f in \"$@\" /etc/mysql/conf.d/*.cnf; do [ ! -f \"$f\" ] || echo \"$f\"; done";
+
+  /**
+   * How the service's container was started.
+   *
+   * @param files the secrets and configuration files that its environment and its command name
+   */
+  public record Template(
+      String image,
+      String user,
+      long memoryBytes,
+      List<String> environment,
+      List<String> command,
+      SortedMap<String, String> files) {}
+
+  /** Returns the command that runs an action of database.sh in a container. */
+  static List<String> command(String container, DatabaseEngine engine, String action)
+      throws IOException {
+    try (InputStream in =
+        Objects.requireNonNull(DatabaseContainer.class.getResourceAsStream("database.sh"))) {
+      String script = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return List.of(
+          "docker",
+          "exec",
+          "-i",
+          container,
+          "sh",
+          "-c",
+          script,
+          "sh",
+          engine.keyword() + "_" + action);
+    }
+  }
+
+  /** The command of a custom entrypoint is dropped with it, and so is MongoDB's replica set. */
+  byte[] describe(String container, DatabaseEngine engine) throws IOException {
+    JsonNode json = inspect("container", container);
+    JsonNode config = json.path("Config");
+    boolean isPlain =
+        engine != DatabaseEngine.MONGODB
+            && config
+                .path("Entrypoint")
+                .equals(inspect("image", json.path("Image").asText()).at("/Config/Entrypoint"));
+    List<String> command =
+        config.path("Cmd").valueStream().map(JsonNode::asText).filter(_ -> isPlain).toList();
+    List<String> environment =
+        config
+            .path("Env")
+            .valueStream()
+            .map(JsonNode::asText)
+            // The dump creates the databases.
+            .filter(
+                variable -> !variable.contains("\n") && !variable.matches("POSTGRES_DB(_FILE)?=.*"))
+            .toList();
+    List<String> list = new ArrayList<>(List.of("sh", "-c", LIST_FILES, "sh"));
+    Stream.concat(environment.stream().filter(it -> it.matches("\\w+_FILE=/.*")), command.stream())
+        .map(text -> text.substring(text.indexOf('=') + 1))
+        .filter(path -> path.matches("/[\\w./-]+") && !path.matches(".*/bin/.*"))
+        .forEach(list::add);
+    List<String> mounts =
+        exec(container, "cat", "/proc/self/mountinfo")
+            .lines()
+            .map(line -> line.split(" ", -1)[4])
+            .filter(point -> !point.equals("/"))
+            .toList();
+    SortedMap<String, String> files = new TreeMap<>();
+    for (String path : exec(container, list.toArray(String[]::new)).lines().toList()) {
+      // An entrypoint can create or edit a file of the image, and must be able to do that again.
+      if (mounts.stream().anyMatch(Path.of(path)::startsWith)) {
+        files.put(path, exec(container, "cat", path));
+      }
+    }
+    if (engine == DatabaseEngine.POSTGRESQL) {
+      environment = Stream.concat(environment.stream(), Stream.of("POSTGRES_DB=postgres")).toList();
+    }
+    return CODEC.write(
+        new Template(
+            config.path("Image").asText(),
+            config.path("User").asText(),
+            json.at("/HostConfig/Memory").asLong(),
+            environment,
+            command,
+            files));
+  }
+
+  /** The image controls the program, and one that hangs would block all backups. */
+  private String exec(String container, String... program) throws IOException {
+    return context.run(
+        within(
+            "1m",
+            Stream.concat(Stream.of("docker", "exec", container), Stream.of(program)).toList()));
+  }
+
+  private static String[] within(String limit, List<String> command) {
+    return Stream.concat(Stream.of("timeout", "--verbose", limit), command.stream())
+        .toArray(String[]::new);
+  }
+
+  private JsonNode inspect(String kind, String name) throws IOException {
+    return DockerApiClient.JSON.readTree(context.run("docker", kind, "inspect", name)).path(0);
+  }
+
+  /** Reads the template, and pulls its image if the node does not have it. */
+  Template prepare(SavedPart saved) throws IOException {
+    String json =
+        restic.text(
+            List.of("dump", "--no-lock", saved.overlay().orElseThrow(), "/" + TEMPLATE_FILE));
+    Template template = CODEC.read(json.getBytes(StandardCharsets.UTF_8));
+    context.run(
+        "sh",
+        "-c",
+        "docker image inspect \"$0\" >/dev/null 2>&1 || docker pull --quiet \"$0\"",
+        template.image());
+    return template;
+  }
+
+  /**
+   * Creates a database in the empty directory, loads the dump, and stops the database.
+   *
+   * @param limit the time for the dump, as an argument of timeout(1)
+   */
+  void load(SavedPart saved, Template template, Path directory, String limit)
+      throws IOException, InterruptedException {
+    String name = JobFiles.name(id);
+    DatabaseEngine engine = saved.part().dump().orElseThrow().engine().orElseThrow();
+    List<String> run = runCommand(template, directory, saved.part().target());
+    if (engine == DatabaseEngine.MARIADB) {
+      // A row can be twice as large in the dump.
+      run.add("--max-allowed-packet=1G");
+    }
+    context.run(run.toArray(String[]::new));
+    awaitReady(engine);
+    Path log = Path.of(JobFiles.scratch(id), "load.log");
+    Process loader =
+        new ProcessBuilder(within(limit, command(name, engine, "load")))
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    Optional<IOException> failure = Optional.empty();
+    try (OutputStream input = loader.getOutputStream()) {
+      restic.run(
+          Path.of("/"),
+          List.of("dump", "--no-lock", saved.snapshot().orElseThrow(), "/" + saved.part().name()),
+          dump -> dump.transferTo(input));
+    } catch (IOException e) {
+      failure = Optional.of(e);
+    }
+    if (loader.waitFor() != 0
+        && failure.filter(Restic.ResticException.class::isInstance).isEmpty()) {
+      throw new IOException(
+          "the dump does not load: " + context.run("tail", "-c", "300", log.toString()).strip());
+    }
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+    context.run("docker", "stop", "-t", "600", name);
+  }
+
+  private List<String> runCommand(Template template, Path directory, String target)
+      throws IOException {
+    Path secrets = Path.of(JobFiles.secrets(id));
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "docker",
+                "run",
+                "--detach",
+                "--name=" + JobFiles.name(id),
+                "--network=none",
+                "--no-healthcheck",
+                "--log-driver=local",
+                "--oom-score-adj=500",
+                "--shm-size=256m",
+                "--memory=" + template.memoryBytes(),
+                "--user=" + template.user(),
+                // The dump has what the image's initialization scripts have created.
+                "--tmpfs=/docker-entrypoint-initdb.d",
+                "--env-file=" + Files.write(secrets.resolve("environment"), template.environment()),
+                "--volume=" + directory + ":" + target));
+    for (Map.Entry<String, String> file : template.files().entrySet()) {
+      if (!file.getKey().startsWith(target)) {
+        Path copy = Files.writeString(secrets.resolve("file-" + command.size()), file.getValue());
+        command.add("--volume=" + copy + ":" + file.getKey() + ":ro");
+      }
+    }
+    command.addAll(List.of("--", template.image()));
+    command.addAll(template.command());
+    return command;
+  }
+
+  private void awaitReady(DatabaseEngine engine) throws IOException, InterruptedException {
+    String name = JobFiles.name(id);
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+    while (!(context.runner().run(Duration.ofMinutes(1), command(name, engine, "ready"))
+            instanceof CommandRunner.Exited(int code, _, _)
+        && code == 0)) {
+      if (!inspect("container", name).at("/State/Running").asBoolean()
+          || System.nanoTime() - deadline > 0) {
+        throw new IOException(
+            "the database does not start: "
+                + context.run("sh", "-c", "docker logs --tail 4 \"$0\" 2>&1", name).strip());
+      }
+      Thread.sleep(500);
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package org.personalcontainers.agent.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.personalcontainers.core.api.BackupFiles;
+import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.backup.RepositoryAccess;
+import org.personalcontainers.core.backup.RepositoryQuery;
+import org.personalcontainers.core.spec.RepositoryUrl;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
+import org.personalcontainers.transport.http.ServerResponse;
+
+/** Reads the backup repository for a manager. Each restic runs in a scope with a memory limit. */
+public final class RepositoryEndpoints {
+  /** Shorter than the manager waits. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private static final List<String> SCOPE =
+      List.of(
+          "systemd-run",
+          "--quiet",
+          "--scope",
+          "--collect",
+          "--property=MemoryMax=40%",
+          "choom",
+          "-n",
+          "500",
+          "--");
+
+  private final Semaphore running = new Semaphore(1, true);
+
+  private interface Query<R> {
+    R run(Restic restic) throws IOException;
+  }
+
+  public AgentRoute[] routes() {
+    return new AgentRoute[] {
+      AgentRoute.of(AgentEndpoints.CHECK_REPOSITORY, (_, query) -> check(query)),
+      AgentRoute.of(
+          AgentEndpoints.CREATE_REPOSITORY,
+          (_, query) ->
+              run(
+                  query,
+                  restic -> {
+                    restic.text(List.of("init"));
+                    return NoBody.INSTANCE;
+                  })),
+      AgentRoute.of(
+          AgentEndpoints.LIST_BACKUPS,
+          (_, query) -> run(query, restic -> ResticSnapshot.backups(restic.snapshots()))),
+      AgentRoute.of(
+          AgentEndpoints.LIST_SNAPSHOT_FILES,
+          (_, query) -> run(query, restic -> list(restic, query))),
+      new AgentRoute(
+          AgentEndpoints.READ_SNAPSHOT_FILE,
+          request -> read(request.body(AgentEndpoints.READ_SNAPSHOT_FILE)))
+    };
+  }
+
+  private RepositoryQuery.Found check(RepositoryQuery query)
+      throws IOException, InterruptedException {
+    RepositoryUrl url = query.access().repository();
+    return url.isDirectory() && !Files.isDirectory(Path.of(url.value()))
+        ? new RepositoryQuery.Found(RepositoryQuery.State.NO_DIRECTORY, "")
+        : run(query, Restic::check);
+  }
+
+  private static BackupFiles list(Restic restic, RepositoryQuery query) throws IOException {
+    List<BackupFiles.Entry> entries = new ArrayList<>();
+    restic.json(
+        Path.of("/"),
+        List.of("ls", "--no-lock", query.snapshot(), query.path()),
+        node -> {
+          boolean isSelf = node.path("path").asText().equals(query.path());
+          BackupFiles.Type type =
+              switch (node.path("type").asText()) {
+                case "file" -> BackupFiles.Type.FILE;
+                case "dir" -> BackupFiles.Type.DIRECTORY;
+                default -> BackupFiles.Type.OTHER;
+              };
+          if (node.has("mtime")
+              && !(isSelf && type == BackupFiles.Type.DIRECTORY)
+              && entries.size() <= BackupFiles.MAX_ENTRIES) {
+            entries.add(
+                new BackupFiles.Entry(
+                    isSelf ? "" : "/" + node.path("name").asText(),
+                    type,
+                    Optional.of(node.path("size").asLong())
+                        .filter(_ -> type == BackupFiles.Type.FILE),
+                    Optional.of(OffsetDateTime.parse(node.path("mtime").asText()).toInstant())));
+          }
+        });
+    return new BackupFiles(
+        entries.stream().limit(BackupFiles.MAX_ENTRIES).toList(),
+        entries.size() > BackupFiles.MAX_ENTRIES);
+  }
+
+  /** If restic fails, the response breaks off, so that no client takes it for the whole file. */
+  private static ServerResponse read(RepositoryQuery query) {
+    List<String> dump = List.of("dump", "--no-lock", query.snapshot(), query.path());
+    return ServerResponse.stream(
+        "application/octet-stream",
+        Duration.ofMinutes(2),
+        out ->
+            run(
+                query,
+                Optional.empty(),
+                restic -> {
+                  restic.run(Path.of("/"), dump, content -> content.transferTo(out));
+                  return NoBody.INSTANCE;
+                }));
+  }
+
+  private <R> R run(RepositoryQuery query, Query<R> action)
+      throws IOException, InterruptedException {
+    if (!running.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+      throw new IOException("restic is busy with other requests");
+    }
+    try {
+      return run(query, Optional.of(TIMEOUT), action);
+    } finally {
+      running.release();
+    }
+  }
+
+  private static <R> R run(RepositoryQuery query, Optional<Duration> timeout, Query<R> action)
+      throws IOException {
+    Path secrets = Files.createTempDirectory(Path.of("/run/personal-containers"), "restic");
+    try {
+      return action.run(new Restic(query.access(), secrets, Path.of("/var/tmp"), SCOPE, timeout));
+    } finally {
+      for (String name : RepositoryAccess.FILES) {
+        Files.deleteIfExists(secrets.resolve(name));
+      }
+      Files.delete(secrets);
+    }
+  }
+}

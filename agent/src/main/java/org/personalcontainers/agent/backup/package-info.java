@@ -1,0 +1,2 @@
+/** Runs restic, and dumps and loads databases. */
+package org.personalcontainers.agent.backup;

@@ -1,0 +1,2 @@
+/** Attaches block volumes, and fences lost nodes from the bricks. */
+package org.personalcontainers.agent.block;

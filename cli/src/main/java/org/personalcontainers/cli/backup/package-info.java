@@ -1,0 +1,2 @@
+/** The commands that make and restore backups. */
+package org.personalcontainers.cli.backup;

@@ -1,0 +1,33 @@
+package org.personalcontainers.core.api;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The entries of a directory in a backup.
+ *
+ * @param truncated whether the directory has more entries
+ */
+public record BackupFiles(List<Entry> entries, boolean truncated) {
+  public static final int MAX_ENTRIES = 2_000;
+
+  public BackupFiles {
+    entries = List.copyOf(entries);
+  }
+
+  /**
+   * A file or a directory.
+   *
+   * @param path such as {@code web:/data/app.ini}, {@code db.sql} or {@code /opt/docker/media}
+   * @param bytes empty for a dump
+   */
+  public record Entry(String path, Type type, Optional<Long> bytes, Optional<Instant> modified) {}
+
+  /** Only files can be downloaded. */
+  public enum Type {
+    FILE,
+    DIRECTORY,
+    OTHER
+  }
+}

@@ -1,0 +1,75 @@
+package org.personalcontainers.core.compose.yaml;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.StorageKind;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.KeyPath;
+
+/** Validates the storage settings of named volumes. */
+public final class VolumeDefinitionCheck {
+  private static final long MIN_BYTES = 64L << 20;
+
+  private VolumeDefinitionCheck() {}
+
+  static void check(ComposeNode volume, ComposeDiagnostics diagnostics) {
+    Optional<ComposeNode> storage = volume.child(VolumeMount.STORAGE_KEY);
+    storage
+        .filter(_ -> VolumeMount.isExternal(volume) || VolumeMount.hasDriver(volume))
+        .ifPresent(
+            node ->
+                diagnostics.reject(
+                    node.path(),
+                    node.tree(),
+                    "x-storage cannot be combined with external, driver or driver_opts",
+                    "remove x-storage, or the other key"));
+    for (ComposeNode size : volume.child(VolumeMount.SIZE_KEY).stream().toList()) {
+      if (Long.parseLong(size.text().orElseThrow()) < MIN_BYTES) {
+        diagnostics.reject(
+            size.path(),
+            size.tree(),
+            "a block volume needs at least 64M",
+            "use a size with a unit, such as 50G");
+      } else if (storage.filter(node -> !node.hasText(StorageKind.BLOCK.keyword())).isPresent()) {
+        diagnostics.warn(size, "x-size has no effect: it limits only block volumes", "remove it");
+      }
+    }
+  }
+
+  /**
+   * Returns the mounts of a source file that could reach a block volume on the wrong node, or one
+   * of another stack. Only the manager renders such mounts.
+   */
+  public static List<String> reservedMounts(ComposeFile file, StackName stack) {
+    List<VolumeMount> mounts = VolumeMount.all(file, stack);
+    Stream<HostPath> devices =
+        new ComposeNode(KeyPath.ROOT, file.document())
+            .children("volumes").stream()
+                .flatMap(
+                    volume ->
+                        volume
+                            .descendant("driver_opts", "device")
+                            .flatMap(ComposeNode::text)
+                            .flatMap(VolumeMount::hostPath)
+                            .stream());
+    return Stream.concat(
+            mounts.stream()
+                .filter(mount -> mount.kind() == StorageKind.BLOCK)
+                .map(
+                    mount ->
+                        "volume %s.block: names that end with .block are reserved for block volumes"
+                            .formatted(mount.volume())),
+            Stream.concat(devices, mounts.stream().flatMap(mount -> mount.directory().stream()))
+                .filter(
+                    path ->
+                        path.isWithin(BlockVolumeName.STORE_MOUNT)
+                            || path.isWithin(BlockVolumeName.MOUNT_ROOT))
+                .map(path -> path + " is reserved for block volumes and cannot be mounted"))
+        .distinct()
+        .toList();
+  }
+}

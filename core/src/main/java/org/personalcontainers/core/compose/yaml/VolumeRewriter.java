@@ -1,0 +1,148 @@
+package org.personalcontainers.core.compose.yaml;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.ResourceName;
+import org.personalcontainers.core.compose.ServiceMount;
+import org.personalcontainers.core.compose.StorageKind;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.YamlNode;
+
+/**
+ * Rewrites the mounts of a compose file, so that Docker uses the kind of storage chosen for each.
+ */
+public final class VolumeRewriter {
+  private VolumeRewriter() {}
+
+  /**
+   * Returns the file to render. It keeps {@code x-size} on its block volumes.
+   *
+   * @param kinds the kind of each of the file's {@link VolumeMount}s, by volume
+   * @param directories returns the directory of a named volume that is shared
+   */
+  public static ComposeFile rewrite(
+      ComposeFile file,
+      StackName stack,
+      Map<String, StorageKind> kinds,
+      Function<String, HostPath> directories) {
+    ComposeFile result = file;
+    for (VolumeMount mount : VolumeMount.all(file, stack)) {
+      StorageKind kind = kinds.getOrDefault(mount.volume(), mount.kind());
+      if (mount.mount() instanceof ServiceMount.Volume(var key, String target)) {
+        result = withDefinition(result, key.orElseThrow(), mount, kind);
+        if (kind == StorageKind.SHARED) {
+          String source = directories.apply(mount.volume()).value();
+          result = withSource(result, mount, source, new ServiceMount.HostBind(source, target));
+        }
+      } else if (kind != StorageKind.SHARED) {
+        ResourceName key = new ResourceName(mount.volume().substring(stack.value().length() + 1));
+        ServiceMount named = new ServiceMount.Volume(Optional.of(key), mount.mount().target());
+        result = withSource(withDefinition(result, key, mount, kind), mount, key.value(), named);
+      }
+    }
+    return result;
+  }
+
+  private static ComposeFile withDefinition(
+      ComposeFile file, ResourceName key, VolumeMount mount, StorageKind kind) {
+    UnaryOperator<YamlNode.Mapping> define =
+        old ->
+            kind == StorageKind.BLOCK
+                ? blockDefinition(old, new BlockVolumeName(mount.volume()))
+                : YamlTreeEdits.without(
+                    YamlTreeEdits.without(old, VolumeMount.STORAGE_KEY), VolumeMount.SIZE_KEY);
+    YamlNode.Mapping document =
+        YamlTreeEdits.update(
+            file.document(),
+            "volumes",
+            all ->
+                kind == StorageKind.SHARED
+                    ? YamlTreeEdits.without(all, key.value())
+                    : YamlTreeEdits.update(all, key.value(), define));
+    if (kind == StorageKind.BLOCK) {
+      String constraint = new BlockVolumeName(mount.volume()).constraint();
+      document =
+          updateService(
+              document,
+              mount,
+              service ->
+                  YamlTreeEdits.update(
+                      service, "deploy", deploy -> ComposeYaml.addConstraint(deploy, constraint)));
+    }
+    return file.with(document, file.services());
+  }
+
+  private static YamlNode.Mapping blockDefinition(YamlNode.Mapping old, BlockVolumeName volume) {
+    YamlNode.Mapping kept = YamlTreeEdits.retainKeys(old, Set.of("labels", VolumeMount.SIZE_KEY));
+    return YamlTreeEdits.withSettings(
+        YamlTreeEdits.withDefault(kept, "name", volume.dockerVolume()),
+        "driver_opts",
+        options(volume));
+  }
+
+  /** Docker refuses to start a container while the data directory is missing. */
+  static SortedMap<String, String> options(BlockVolumeName volume) {
+    return new TreeMap<>(
+        Map.of("type", "none", "o", "bind", "device", volume.dataDirectory().value()));
+  }
+
+  private static ComposeFile withSource(
+      ComposeFile file, VolumeMount mount, String source, ServiceMount parsed) {
+    ComposeService service = Objects.requireNonNull(file.services().get(mount.service().name()));
+    List<YamlNode> items =
+        new ArrayList<>(
+            LocalBindRewriter.volumes(file, service).stream().map(ComposeNode::tree).toList());
+    items.set(mount.index(), withSource(items.get(mount.index()), source, parsed));
+    List<ServiceMount> mounts = new ArrayList<>(service.resources().mounts());
+    mounts.set(mount.index(), parsed);
+    var resources =
+        new ComposeService.Resources(
+            service.resources().ports(), mounts, service.resources().envFiles());
+    return file.with(
+        updateService(
+            file.document(), mount, tree -> LocalBindRewriter.withList(tree, "volumes", items)),
+        SortedCopies.with(
+            file.services(),
+            service.name(),
+            new ComposeService(
+                service.name(),
+                service.image(),
+                resources,
+                service.references(),
+                service.metadata())));
+  }
+
+  /** Drops all options except read-only, because they belong to the former type of the mount. */
+  private static YamlNode withSource(YamlNode item, String source, ServiceMount parsed) {
+    if (item instanceof YamlNode.Mapping mapping) {
+      YamlNode.Mapping kept = YamlTreeEdits.retainKeys(mapping, Set.of("target", "read_only"));
+      String type = parsed instanceof ServiceMount.Volume ? "volume" : "bind";
+      return YamlTreeEdits.withDefault(
+          YamlTreeEdits.withDefault(kept, "type", type), "source", source);
+    }
+    boolean readOnly = ((YamlNode.Scalar) item).text().matches(".*:.*:(.*,)?ro(,.*)?");
+    return YamlTreeEdits.text(
+        item.position(), source + ":" + parsed.target() + (readOnly ? ":ro" : ""));
+  }
+
+  private static YamlNode.Mapping updateService(
+      YamlNode.Mapping document, VolumeMount mount, UnaryOperator<YamlNode.Mapping> change) {
+    return YamlTreeEdits.update(
+        document,
+        "services",
+        all -> YamlTreeEdits.update(all, mount.service().name().value(), change));
+  }
+}

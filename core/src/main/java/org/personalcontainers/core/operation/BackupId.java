@@ -1,0 +1,20 @@
+package org.personalcontainers.core.operation;
+
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StringValue;
+
+/** Identifies a backup: the start of the ID of the restic snapshot that holds its manifest. */
+public record BackupId(String value) implements StringValue<BackupId> {
+  public BackupId {
+    if (!value.matches("[0-9a-f]{8}")) {
+      throw new InvalidValueException(
+          "invalid backup ID " + InvalidValueException.quoted(value),
+          "to list backups, run: pcctl backup history");
+    }
+  }
+
+  @Override
+  public String toString() {
+    return value;
+  }
+}

@@ -1,0 +1,79 @@
+package org.personalcontainers.core.operation;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.BlockVolumeGroup;
+import org.personalcontainers.core.spec.NodeName;
+
+/**
+ * The jobs of a backup operation, which run in order. The results are recorded, because a node can
+ * fail after its job.
+ *
+ * @param stopsStack whether the stack is stopped until the operation ends
+ * @param volumes the block volumes that must be attached, also while the stack is stopped
+ * @param error why the next job failed
+ */
+public record BackupProgress(
+    Instant startedAt,
+    boolean stopsStack,
+    List<BlockVolumeGroup> volumes,
+    List<Assignment> jobs,
+    List<String> results,
+    Optional<String> error) {
+  public BackupProgress {
+    volumes = List.copyOf(volumes);
+    jobs = List.copyOf(jobs);
+    results = List.copyOf(results);
+  }
+
+  /**
+   * A job and where it runs.
+   *
+   * @param location the data that it needs; a block or local volume determines the node
+   * @param movable whether another node takes over if this one is lost
+   */
+  public record Assignment(
+      BackgroundJob job, Optional<DataLocation> location, NodeName node, boolean movable) {}
+
+  /** Returns empty when all jobs have succeeded, or one has failed. */
+  public Optional<Assignment> next() {
+    return jobs.stream().skip(results.size()).findFirst().filter(_ -> error.isEmpty());
+  }
+
+  public <T extends BackupJob> List<T> jobs(Class<T> type) {
+    return jobs.stream()
+        .flatMap(
+            it ->
+                it.job() instanceof BackgroundJob.Backup(BackupJob job) && type.isInstance(job)
+                    ? Stream.of(type.cast(job))
+                    : Stream.empty())
+        .toList();
+  }
+
+  /** Returns the results of the jobs of one type. */
+  public List<String> resultsOf(Class<? extends BackupJob> type) {
+    List<String> found = new ArrayList<>();
+    for (int i = 0; i < results.size(); i++) {
+      if (jobs.get(i).job() instanceof BackgroundJob.Backup(BackupJob job)
+          && type.isInstance(job)) {
+        found.add(results.get(i));
+      }
+    }
+    return found;
+  }
+
+  public BackupProgress with(JobStatus outcome) {
+    List<String> all = new ArrayList<>(results);
+    if (outcome instanceof JobStatus.Succeeded(String result)) {
+      all.add(result);
+    }
+    Optional<String> failure =
+        outcome instanceof JobStatus.Failed(String message)
+            ? Optional.of(message)
+            : Optional.empty();
+    return new BackupProgress(startedAt, stopsStack, volumes, jobs, all, failure);
+  }
+}

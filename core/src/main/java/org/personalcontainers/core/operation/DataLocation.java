@@ -1,0 +1,40 @@
+package org.personalcontainers.core.operation;
+
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
+
+/** Where the files of a named volume, or of a directory that a stack mounts, are stored. */
+public sealed interface DataLocation {
+  /** Returns a phrase such as "local volume blog_db on pi1". */
+  String description();
+
+  record Block(BlockVolumeName name) implements DataLocation {
+    @Override
+    public String description() {
+      return "block volume " + name;
+    }
+  }
+
+  /** A Docker volume on one node's disk. */
+  record Local(String name, NodeName node) implements DataLocation {
+    @Override
+    public String description() {
+      return "local volume " + name + " on " + node;
+    }
+  }
+
+  /** A directory on the shared volume that is mounted at {@code mount}. */
+  record Shared(HostPath mount, HostPath path) implements DataLocation {
+    public Shared {
+      if (!path.isWithin(mount)) {
+        throw new IllegalArgumentException(path + " is not a directory in " + mount);
+      }
+    }
+
+    @Override
+    public String description() {
+      return "directory " + path;
+    }
+  }
+}

@@ -1,0 +1,257 @@
+package org.personalcontainers.core.plan;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.personalcontainers.core.compose.BlockVolumeGroup;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.ledger.BlockLedger;
+import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.SwarmNode;
+
+/** Decides on which node each block volume belongs. */
+public final class BlockPlacement {
+  private final PlanningInput input;
+  private final BlockLedger ledger;
+  private final SortedMap<BlockVolumeName, Claim> claims = new TreeMap<>();
+
+  /**
+   * A volume that a running stack needs.
+   *
+   * @param target the node on which it belongs; empty if no node can take it
+   */
+  public record Claim(StackName stack, BlockVolumeGroup group, Optional<NodeName> target) {}
+
+  public BlockPlacement(PlanningInput input) {
+    this.input = input;
+    this.ledger = input.ledger().blocks();
+    input
+        .stacks()
+        .forEach(
+            (stack, desired) -> {
+              if (desired instanceof DesiredStack.Running running) {
+                running.blockVolumeGroups().forEach(group -> claim(stack, group));
+              }
+            });
+    input.ledger().operations().running(OperationTask.MoveData.class).forEach(this::claim);
+    for (var task : input.ledger().operations().running(OperationTask.Backup.class)) {
+      task.progress().stream()
+          .flatMap(progress -> progress.volumes().stream())
+          .forEach(group -> claim(task.action().stack().orElseThrow(), group));
+    }
+  }
+
+  /** A volume that is copied belongs on the node that copies it, once its stack has stopped. */
+  private void claim(OperationTask.MoveData move) {
+    Optional<NodeName> node =
+        Optional.of(move.copies().getFirst().node()).filter(it -> !ledger.fenced().contains(it));
+    for (DataLocation location : List.of(move.source(), move.target())) {
+      if (location instanceof DataLocation.Block(BlockVolumeName volume)) {
+        var limit = new TreeMap<>(Map.of(volume, move.limitBytes()));
+        BlockVolumeGroup group = new BlockVolumeGroup(limit, new TreeSet<>(), List.of());
+        claims.putIfAbsent(volume, new Claim(move.stack(), group, node));
+      }
+    }
+  }
+
+  private void claim(StackName stack, BlockVolumeGroup group) {
+    Optional<NodeName> target = requested(group).or(() -> choose(group));
+    Claim claim = new Claim(stack, group, target.filter(_ -> !isBeingDeleted(group)));
+    group.volumes().forEach(volume -> claims.putIfAbsent(volume, claim));
+  }
+
+  public SortedMap<BlockVolumeName, Claim> claims() {
+    return Collections.unmodifiableSortedMap(claims);
+  }
+
+  private Optional<NodeName> requested(BlockVolumeGroup group) {
+    return input.ledger().operations().running(OperationTask.MoveBlockVolume.class).stream()
+        .filter(move -> group.volumes().contains(move.name()) && canTake(move.node(), group))
+        .map(OperationTask.MoveBlockVolume::node)
+        .findFirst();
+  }
+
+  private boolean isBeingDeleted(BlockVolumeGroup group) {
+    return input.ledger().operations().running(OperationTask.DeleteData.class).stream()
+        .filter(task -> task.phase() != OperationTask.DataTask.Phase.PREPARING)
+        .flatMap(task -> task.locations().stream())
+        .anyMatch(
+            it -> it instanceof DataLocation.Block(var name) && group.volumes().contains(name));
+  }
+
+  private boolean isBeingReplaced(NodeName node) {
+    return input.ledger().operations().running(OperationTask.ReplaceNode.class).stream()
+        .anyMatch(task -> task.oldNode().equals(node));
+  }
+
+  /** A volume stays with its holder unless that node cannot serve it and another one can. */
+  private Optional<NodeName> choose(BlockVolumeGroup group) {
+    List<NodeName> holders =
+        group.volumes().stream().flatMap(volume -> ledger.holder(volume).stream()).toList();
+    return holders.stream()
+        .filter(holder -> canKeep(holder, group))
+        .findFirst()
+        .or(() -> candidates(group).stream().findFirst())
+        .or(() -> holders.stream().filter(holder -> !ledger.fenced().contains(holder)).findFirst());
+  }
+
+  /** Returns the nodes that can take the volumes now: their last node first, then by load. */
+  public List<NodeName> candidates(BlockVolumeGroup group) {
+    List<NodeName> previous =
+        group.volumes().stream()
+            .flatMap(volume -> ledger.volume(volume).stream())
+            .map(BlockLedger.Volume::node)
+            .toList();
+    return input.spec().nodes().keySet().stream()
+        .filter(node -> canTake(node, group))
+        .sorted(
+            Comparator.comparing((NodeName node) -> !previous.contains(node))
+                .thenComparingLong(this::load))
+        .toList();
+  }
+
+  private long load(NodeName node) {
+    return ledger.heldBy(node).size()
+        + claims.entrySet().stream()
+            .filter(
+                claim ->
+                    ledger.holder(claim.getKey()).isEmpty()
+                        && claim.getValue().target().equals(Optional.of(node)))
+            .count();
+  }
+
+  private boolean canTake(NodeName node, BlockVolumeGroup group) {
+    PlacementConstraints constraints = new PlacementConstraints(group.constraints());
+    return !ledger.fenced().contains(node)
+        && !isBeingReplaced(node)
+        && hasAvailability(node, Availability.ACTIVE)
+        && status(node).isPresent()
+        && hasStore(node)
+        && input
+            .member(node)
+            .filter(member -> member.state() == SwarmNode.State.READY && constraints.allow(member))
+            .isPresent();
+  }
+
+  private boolean canKeep(NodeName node, BlockVolumeGroup group) {
+    boolean cannotAttach =
+        !hasStore(node)
+            && input.status(node).flatMap(status -> status.mounts().ifKnown()).isPresent()
+            && status(node)
+                .filter(blocks -> Collections.disjoint(blocks.devices().keySet(), group.volumes()))
+                .isPresent();
+    return !ledger.fenced().contains(node)
+        && !input.ledger().lostNodes().contains(node)
+        && !isDown(node)
+        && !input.isRemoved(node)
+        && !isBeingReplaced(node)
+        && !isDrained(node)
+        && !cannotAttach
+        && input
+            .member(node)
+            .map(new PlacementConstraints(group.constraints())::allow)
+            .orElse(true);
+  }
+
+  /**
+   * A database stays until swarm drains its node, because the tasks that move first need it to
+   * start.
+   */
+  private boolean isDrained(NodeName node) {
+    return hasAvailability(node, Availability.DRAIN)
+        && input.member(node).stream()
+            .allMatch(member -> member.availability() == Availability.DRAIN);
+  }
+
+  private boolean hasAvailability(NodeName node, Availability availability) {
+    return Optional.ofNullable(input.spec().nodes().get(node))
+        .filter(spec -> spec.availability() == availability)
+        .isPresent();
+  }
+
+  /** Returns whether both the managers and the swarm have lost the node. */
+  public boolean isLost(NodeName node) {
+    return input.ledger().lostNodes().contains(node)
+        || (input.status(node).isEmpty() && isDown(node));
+  }
+
+  /** Swarm runs no tasks on such a node. If its agent responds, it can still detach its volumes. */
+  private boolean isDown(NodeName node) {
+    return input
+        .swarm()
+        .filter(
+            view ->
+                view.cluster().nodes().values().stream()
+                    .filter(member -> member.hostname().equals(node))
+                    .allMatch(member -> member.state() == SwarmNode.State.DOWN))
+        .isPresent();
+  }
+
+  /** Returns whether the block store is mounted on the node and responds. */
+  public boolean hasStore(NodeName node) {
+    return input
+        .status(node)
+        .flatMap(status -> status.mounts().ifKnown())
+        .map(mounts -> mounts.get(BlockVolumeName.STORE_MOUNT))
+        .filter(
+            mount -> mount.source().equals(new MountStatus.Source.Volume(BlockVolumeName.STORE)))
+        .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
+        .isPresent();
+  }
+
+  public Optional<BlockStatus> status(NodeName node) {
+    return input.status(node).flatMap(NodeStatus::blocks);
+  }
+
+  /**
+   * Returns whether the volume is to stay on the node. One that its stack no longer needs stays
+   * until the services that used it are replaced or removed.
+   */
+  public boolean belongsOn(BlockVolumeName volume, NodeName node) {
+    Claim claim = claims.get(volume);
+    if (claim != null) {
+      return claim.target().equals(Optional.of(node));
+    }
+    return !ledger.fenced().contains(node)
+        && ledger.volume(volume).filter(record -> isChanging(record.stack())).isPresent();
+  }
+
+  private boolean isChanging(StackName name) {
+    return input
+        .swarm()
+        .flatMap(view -> view.cluster().stacks().ifKnown())
+        .map(
+            stacks ->
+                Optional.ofNullable(stacks.get(name))
+                    .filter(stack -> !isDeployed(name, stack))
+                    .isPresent())
+        .orElse(true);
+  }
+
+  private boolean isDeployed(StackName name, StackStatus actual) {
+    return input.stacks().get(name) instanceof DesiredStack.Running running
+        && actual.services().entrySet().stream()
+            .allMatch(
+                service ->
+                    service.getValue().rollout() == ServiceStatus.Rollout.STEADY
+                        && service
+                            .getValue()
+                            .content()
+                            .equals(Optional.ofNullable(running.services().get(service.getKey()))));
+  }
+}

@@ -1,0 +1,9 @@
+cluster: home
+nodes:
+  pi1: {address: 192.168.1.11}
+  pi2: {address: 192.168.1.12}
+  pi3: {address: 192.168.1.13}
+storage:
+  block_volumes: true
+  volumes:
+    docker: {arbiter: pi3, nodes: [pi1, pi2], bricks: /media/usb}

@@ -1,0 +1,118 @@
+package org.personalcontainers.lab.drill;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.personalcontainers.lab.cluster.BlockStoreProbe;
+import org.personalcontainers.lab.cluster.DatabaseStack;
+import org.personalcontainers.lab.real.RealNode;
+
+/**
+ * Runs PostgreSQL and SQLite on block volumes through random faults. No acknowledged commit may be
+ * lost, and the copies must be identical at the end.
+ *
+ * @param faults empty for random faults
+ * @param withoutFence makes the fence ineffective, to show that the drill then fails
+ */
+record DatabaseFailoverDrill(List<DatabaseFault> faults, boolean withoutFence) implements Drill {
+  static final String NAME = "database-failover";
+
+  private static final int ROUNDS = 3;
+  private static final Duration TIMEOUT = Duration.ofMinutes(8);
+
+  /**
+   * Wraps two programs on a node. The fence's rules then reject only an unused address, and no
+   * connection to a brick is closed or listed.
+   */
+  private static final String DISABLE_FENCE =
+      """
+      wrap() {
+        program=$(command -v "$1")
+        [ -e "$program.real" ] || cp -a "$program" "$program.real"
+        printf '#!/bin/sh\\n%s\\nexec "$0.real" "$@"\\n' "$2" > "$program.new"
+        chmod 755 "$program.new"
+        mv "$program.new" "$program"
+      }
+      wrap nft '[ "$1" != -f ] || {
+        cat "$2" | sed "/personal_containers_fence/,\\$ s/reject with/ip saddr 192.0.2.1 &/" | "$0.real" -f -
+        exit
+      }'
+      wrap ss 'case "$*" in *"sport = :24"*) exit 0 ;; esac'
+      sync -f /
+      """;
+
+  private static final String RESTORE_FENCE =
+      "for name in nft ss; do mv $(command -v $name.real) $(command -v $name); done; sync -f /";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public String description() {
+    return "run PostgreSQL and SQLite through 30 random faults; no commit may be lost";
+  }
+
+  @Override
+  public void run(DrillContext context) {
+    context.log("seed " + context.seed());
+    if (withoutFence) {
+      context.nodes().forEach(node -> node.output("sh", "-ec", DISABLE_FENCE));
+    }
+    try (DatabaseStack databases = DatabaseStack.deploy(context.lab())) {
+      injectFaults(context, databases);
+      verifyCopies(context, databases);
+      databases.stack().remove();
+    } finally {
+      if (withoutFence) {
+        context.nodes().stream()
+            .filter(RealNode::isRunning)
+            .forEach(node -> node.run("sh", "-c", RESTORE_FENCE));
+      }
+    }
+    context.awaitHealthy(System.nanoTime(), "databases removed");
+  }
+
+  /** Each fault starts with three complete copies, because two failed nodes stop any volume. */
+  private void injectFaults(DrillContext context, DatabaseStack databases) {
+    Random random = new Random(context.seed());
+    List<DatabaseFault> sequence =
+        faults.isEmpty() ? shuffled(context.fullOrShort(ROUNDS, 1), random) : faults;
+    BlockStoreProbe store = new BlockStoreProbe(context.lab());
+    for (int i = 0; i < sequence.size(); i++) {
+      store.awaitHealed();
+      DatabaseFault fault = sequence.get(i);
+      context.log("fault %d of %d: %s".formatted(i + 1, sequence.size(), fault));
+      long startNanos = System.nanoTime();
+      new DatabaseFault.Injector(context, databases, new Random(random.nextLong())).inject(fault);
+      context.awaitHealthy(TIMEOUT, startNanos, "  " + fault);
+      context.log("  " + databases.verify());
+    }
+  }
+
+  /** Returns each fault once per round, in random order. */
+  private static List<DatabaseFault> shuffled(int rounds, Random random) {
+    List<DatabaseFault> sequence = new ArrayList<>();
+    for (int round = 0; round < rounds; round++) {
+      sequence.addAll(List.of(DatabaseFault.values()));
+    }
+    Collections.shuffle(sequence, random);
+    return sequence;
+  }
+
+  /** After the restart, the databases read from the bricks instead of their node's cache. */
+  private static void verifyCopies(DrillContext context, DatabaseStack databases) {
+    BlockStoreProbe store = new BlockStoreProbe(context.lab());
+    databases.stack().stop();
+    store.awaitHealed();
+    for (DatabaseStack.Database database : DatabaseStack.Database.values()) {
+      store.verifyCopies(database.volume());
+    }
+    context.log("the copies are identical, and their file systems have no errors");
+    databases.stack().start();
+    context.log(databases.verify());
+  }
+}

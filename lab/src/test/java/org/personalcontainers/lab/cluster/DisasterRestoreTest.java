@@ -1,0 +1,68 @@
+package org.personalcontainers.lab.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.api.BackupList;
+import org.personalcontainers.core.api.BackupMessages;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.lab.real.RealLab;
+import org.personalcontainers.lab.real.RealNode;
+import org.personalcontainers.lab.real.RealNodes;
+
+/**
+ * Backs up a cluster under writers, destroys every node, and restores onto machines with other
+ * names.
+ */
+@RealNodes(3)
+class DisasterRestoreTest {
+  @Test
+  void everyAppAnswersWithItsDataAndItsOldPassword(RealLab lab) {
+    BackupCluster cluster = new BackupCluster(lab, CounterApp.values());
+    Map<CounterApp, Long> before = new EnumMap<>(CounterApp.class);
+    Stream.of(CounterApp.values())
+        .forEach(app -> before.put(app, app.awaitRows(cluster.first(), "first")));
+    CounterApp.POSTGRES.exec(cluster.first(), "application", "echo kept > /local/file");
+    cluster.first().shell("mkdir -p /opt/docker/photos && echo cat > /opt/docker/photos/1.jpg");
+    cluster.pcctl("user add anna --role admin");
+    cluster.pcctl("backup init " + cluster.login());
+    String password =
+        cluster.read(BackupMessages.Credentials.class, "backup sheet").password().orElseThrow();
+
+    List<NodeName> old = lab.nodes().stream().map(RealNode::name).toList();
+    String[] names =
+        lab.addNodes(3).stream().map(node -> node.name().value()).toArray(String[]::new);
+    lab.kill(old);
+    LabBootstrapper bootstrapper = LabBootstrapper.of(lab, "new-home", names);
+    bootstrapper.writeJoinFiles();
+    bootstrapper.bootstrap();
+    CounterApp.loadImages(lab);
+    RealNode node = cluster.first();
+    String restore = "cluster restore " + cluster.login() + " --password-file /root/password";
+    node.shell("echo wrong > /root/password");
+    assertTrue(cluster.refusal(restore).contains("another password"));
+    node.shell("echo " + password + " > /root/password");
+    cluster.pcctl(restore);
+
+    before.forEach((app, rows) -> assertTrue(app.awaitRows(node, "first") >= rows, app.toString()));
+    assertEquals("kept", CounterApp.POSTGRES.exec(node, "application", "cat /local/file"));
+    assertEquals("cat", node.shell("cat /opt/docker/photos/1.jpg"));
+    assertTrue(cluster.pcctl("user ls").contains("anna"));
+    assertTrue(cluster.findings().contains(FindingCode.CLUSTER_PAUSED));
+    assertTrue(cluster.refusal("backup run").contains("paused"));
+    cluster.pcctl("cluster resume --yes");
+    cluster.pcctl("backup run sqlite");
+    assertEquals(
+        2,
+        cluster.read(BackupList.class, "backup history sqlite").backups().stream()
+            .filter(it -> it.reason() == BackupAction.Reason.MANUAL)
+            .count());
+  }
+}

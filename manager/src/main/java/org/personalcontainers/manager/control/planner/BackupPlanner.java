@@ -1,0 +1,162 @@
+package org.personalcontainers.manager.control.planner;
+
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.personalcontainers.core.json.DataUsage;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.operation.BackupJob;
+import org.personalcontainers.core.operation.BackupProgress;
+import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.SavedPart;
+import org.personalcontainers.core.plan.BlockPlacement;
+import org.personalcontainers.core.plan.OperationSteps;
+import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.WriteLedger;
+
+/** Runs the jobs of backup operations, and records their results. A controller chooses the jobs. */
+record BackupPlanner(
+    PlanningInput input,
+    OperationSteps steps,
+    NamedVolumePlanner volumes,
+    OperationTask.Backup task) {
+  private static final long GIB = 1L << 30;
+
+  static void plan(PlanningInput input, PlanBuilder builder) {
+    for (Operation operation : input.ledger().operations().running()) {
+      if (operation.task() instanceof OperationTask.Backup task) {
+        OperationSteps steps = new OperationSteps(operation, input, builder);
+        new BackupPlanner(
+                input, steps, new NamedVolumePlanner(input, steps, new BlockPlacement(input)), task)
+            .plan();
+      }
+    }
+  }
+
+  private void plan() {
+    if (task.action() instanceof BackupAction.Restore restore
+        && restore.replaces()
+        && !steps.awaitApproval(
+            "replace the data of %s with backup %s"
+                .formatted(BackupAction.describe(restore.stack()), restore.backup()))) {
+      return;
+    }
+    Optional<StackName> running =
+        task.stoppedStack().filter(stack -> volumes.exists(stack).orElse(true));
+    if (task.progress().isEmpty()) {
+      steps.progress("waiting for its turn", 0, 0);
+    } else if (running.isPresent()) {
+      steps.progress("stopping stack " + running.get(), 0, 0);
+    } else {
+      task.progress()
+          .get()
+          .next()
+          .ifPresentOrElse(this::run, () -> steps.progress("saving the result", 0, 0));
+    }
+  }
+
+  private void run(BackupProgress.Assignment next) {
+    JobId id = steps.operation().job(task.jobName());
+    NodeName node = node(next, id);
+    for (NodeStatus status : input.statuses().values()) {
+      status.jobs().stream()
+          .filter(
+              job ->
+                  job.id().operation().equals(id.operation())
+                      && !(job.id().equals(id) && status.node().equals(node)))
+          .forEach(job -> steps.add(new HostStep.RemoveJob(status.node(), job.id())));
+    }
+    if (next.job() instanceof BackgroundJob.AwaitUnused && isLost(node)) {
+      steps.add(new WriteLedger(new LedgerEntry.JobFinished(id, new JobStatus.Succeeded(""))));
+    } else if (hasJob(node, id) || isReady(next, node)) {
+      BackgroundJob job =
+          next.job() instanceof BackgroundJob.Backup(BackupJob.SaveManifest manifest)
+              ? new BackgroundJob.Backup(
+                  manifest.withParts(
+                      task.progress().orElseThrow().resultsOf(BackupJob.SavePart.class)))
+              : next.job();
+      switch (steps.job(node, id.name(), job)) {
+        case JobStatus.Running(long done, long total) ->
+            steps.progress(job.description() + " on " + node, done, total);
+        case JobStatus.Failed(String message) ->
+            finish(
+                id,
+                new JobStatus.Failed(
+                    "cannot %s on %s: %s".formatted(job.description(), node, message)));
+        case JobStatus.Succeeded succeeded -> finish(id, succeeded);
+      }
+    }
+  }
+
+  private void finish(JobId id, JobStatus outcome) {
+    steps.add(new WriteLedger(new LedgerEntry.JobFinished(id, outcome)));
+  }
+
+  /** A job follows its block volume, and a movable one leaves a node that is lost. */
+  private NodeName node(BackupProgress.Assignment next, JobId id) {
+    if (next.location().orElse(null) instanceof DataLocation.Block(var volume)) {
+      return Optional.ofNullable(volumes.placement().claims().get(volume))
+          .flatMap(BlockPlacement.Claim::target)
+          .orElse(next.node());
+    }
+    boolean needsManager = next.job() instanceof BackgroundJob.Backup(BackupJob.SaveManifest _);
+    return Stream.concat(Stream.of(next.node()), input.spec().nodes().keySet().stream())
+        .filter(
+            node ->
+                next.movable()
+                    && !isLost(node)
+                    && (!needsManager || input.raftMembers().contains(node)))
+        .min(Comparator.comparing(node -> !hasJob(node, id)))
+        .orElse(next.node());
+  }
+
+  private boolean isLost(NodeName node) {
+    return volumes.placement().isLost(node) || !input.spec().nodes().containsKey(node);
+  }
+
+  private boolean hasJob(NodeName node, JobId id) {
+    return input.status(node).flatMap(status -> status.job(id)).isPresent();
+  }
+
+  private boolean isReady(BackupProgress.Assignment next, NodeName node) {
+    return next.location()
+            .map(location -> volumes.isAvailable(location, node))
+            .orElseGet(() -> volumes.isReachable(node))
+        && !(next.job() instanceof BackgroundJob.Backup(BackupJob.RestorePart restore)
+            && next.location().orElse(null) instanceof DataLocation.Block(var volume)
+            && grows(volume, node, restore.saved()));
+  }
+
+  /** A restore writes faster than a volume grows by itself. Loading a dump also writes a log. */
+  private boolean grows(BlockVolumeName volume, NodeName node, SavedPart saved) {
+    BlockStatus.Device device = volumes.device(volume, node).orElseThrow();
+    long log = saved.part().dump().isPresent() ? Math.min(saved.bytes(), GIB) : 0;
+    long required = new DataUsage(saved.files(), saved.bytes() + log, 0).requiredBytes();
+    long limit =
+        Objects.requireNonNull(volumes.placement().claims().get(volume))
+            .group()
+            .limitBytes()
+            .getOrDefault(volume, 0L);
+    long size = Math.min(limit, Math.ceilDiv(required, GIB) * GIB);
+    if (size > device.sizeBytes()) {
+      steps.progress("enlarging volume " + volume, 0, 0);
+      steps.add(new BlockStep.GrowVolume(node, volume, device.generation(), size));
+    }
+    return size > device.sizeBytes();
+  }
+}

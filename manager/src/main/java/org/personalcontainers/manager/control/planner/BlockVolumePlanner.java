@@ -1,0 +1,264 @@
+package org.personalcontainers.manager.control.planner;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.personalcontainers.core.ledger.BlockLedger;
+import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.plan.BlockPlacement;
+import org.personalcontainers.core.plan.BrickFenceCheck;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.LabelName;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.WriteLedger;
+
+/**
+ * Attaches each block volume on the node where it belongs, and labels that node so that swarm runs
+ * the volume's services there. A volume moves only after its holder has confirmed the detach, or a
+ * quorum of bricks has confirmed the holder's fence. An instance is used for one pass.
+ */
+final class BlockVolumePlanner {
+  private static final long INITIAL_BYTES = 1L << 30;
+
+  /** A device has whole sectors, so it does not reach every limit exactly. */
+  private static final long MIN_GROWTH_BYTES = 1L << 20;
+
+  private static final long MAX_GROWTH_BYTES = 4L << 30;
+  private static final int GROWTH_PERCENT = 60;
+
+  private final PlanningInput input;
+  private final PlanBuilder builder;
+  private final BlockLedger ledger;
+  private final BlockPlacement placement;
+  private final BrickFencePlanner fence;
+  private final BrickFenceCheck fenceCheck;
+
+  /**
+   * The steps that need space in the block store. They share a lock, so the smallest goes first: a
+   * step that does not fit is planned again and again, and must not block one that fits.
+   */
+  private final List<Allocation> allocations = new ArrayList<>();
+
+  private record Allocation(BlockVolumeName volume, long bytes, BlockStep step) {}
+
+  private BlockVolumePlanner(PlanningInput input, PlanBuilder builder) {
+    this.input = input;
+    this.builder = builder;
+    this.ledger = input.ledger().blocks();
+    this.placement = new BlockPlacement(input);
+    this.fence = new BrickFencePlanner(input, placement, builder);
+    this.fenceCheck = new BrickFenceCheck(input);
+  }
+
+  static void plan(PlanningInput input, PlanBuilder builder) {
+    new BlockVolumePlanner(input, builder).plan();
+  }
+
+  private void plan() {
+    fence.plan();
+    input
+        .swarm()
+        .ifPresent(view -> view.cluster().nodes().values().forEach(member -> label(view, member)));
+    input.statuses().keySet().forEach(this::detachUnrecorded);
+    ledger
+        .volumes()
+        .forEach((volume, record) -> record.holder().ifPresent(_ -> planHeld(volume, record)));
+    placement.claims().forEach(this::assign);
+    allocations.sort(Comparator.comparingLong(Allocation::bytes));
+    allocations.forEach(next -> builder.add(subject(next.volume()), next.step()));
+  }
+
+  /** Also covers nodes that are down, so that no task starts there when they return. */
+  private void label(PlanningInput.SwarmView view, SwarmNode member) {
+    NodeName node = member.hostname();
+    SortedMap<LabelName, String> labels = new TreeMap<>(member.labels());
+    labels.keySet().removeIf(label -> label.value().startsWith(BlockVolumeName.LABEL_PREFIX));
+    for (BlockVolumeName volume : ledger.heldBy(node)) {
+      // A reinstalled node also has a former member, which gets no new label.
+      boolean mounted =
+          placement
+              .status(node)
+              .filter(_ -> input.member(node).equals(Optional.of(member)))
+              .map(_ -> isMounted(volume, node))
+              .orElse(member.labels().containsKey(volume.label()));
+      if (mounted && placement.belongsOn(volume, node)) {
+        labels.put(volume.label(), BlockVolumeName.LABEL_VALUE);
+      }
+    }
+    if (!labels.equals(member.labels()) && input.spec().nodes().containsKey(node)) {
+      builder.add(
+          PlanSubject.Kind.LABELS.named(node),
+          new SwarmStep.LabelNode(view.via(), member.id(), node, labels, member.version()));
+    }
+  }
+
+  private boolean isMounted(BlockVolumeName volume, NodeName node) {
+    return placement
+        .status(node)
+        .flatMap(status -> status.device(volume))
+        .filter(
+            device ->
+                device.state() == BlockStatus.State.MOUNTED && isRecorded(volume, node, device))
+        .isPresent();
+  }
+
+  private boolean isRecorded(BlockVolumeName volume, NodeName node, BlockStatus.Device device) {
+    return ledger
+        .volume(volume)
+        .filter(it -> it.held() && it.node().equals(node) && it.generation() == device.generation())
+        .isPresent();
+  }
+
+  /** A node that returns after a fence still has its old devices. */
+  private void detachUnrecorded(NodeName node) {
+    placement
+        .status(node)
+        .ifPresent(
+            status ->
+                status
+                    .devices()
+                    .forEach(
+                        (volume, device) -> {
+                          if (!isRecorded(volume, node, device)) {
+                            detach(volume, node, device.generation());
+                          }
+                        }));
+  }
+
+  private void planHeld(BlockVolumeName volume, BlockLedger.Volume record) {
+    NodeName node = record.node();
+    Optional<BlockStatus> status = placement.status(node);
+    Optional<BlockStatus.Device> device = status.flatMap(known -> known.device(volume));
+    boolean detached =
+        status.filter(known -> known.hasReleased(volume, record.generation())).isPresent();
+    if (detached || fenceCheck.isConfirmed(node)) {
+      write(volume, new LedgerEntry.BlockReleased(volume, node, record.generation(), !detached));
+    } else if (status.isEmpty()) {
+      await(
+          volume,
+          node,
+          placement.isLost(node) && !placement.belongsOn(volume, node)
+              ? "a majority of the bricks to fence " + node
+              : node + " to report the volume");
+    } else if (device.filter(found -> !isRecorded(volume, node, found)).isPresent()) {
+      await(volume, node, "the former device to be detached");
+    } else if (!record.created() && isMounted(volume, node)) {
+      write(volume, new LedgerEntry.BlockCreated(volume));
+    } else if (!placement.belongsOn(volume, node)
+        || device.filter(found -> found.state() == BlockStatus.State.FAILED).isPresent()) {
+      detach(volume, node, record.generation());
+    } else {
+      Optional.ofNullable(placement.claims().get(volume))
+          .map(claim -> claim.group().limitBytes().get(volume))
+          .ifPresent(
+              limit ->
+                  device.ifPresentOrElse(
+                      found -> grow(volume, node, found, limit),
+                      () -> attach(volume, record, limit)));
+    }
+  }
+
+  /** Waits for the label to be removed, because swarm would restart the tasks that it stops. */
+  private void detach(BlockVolumeName volume, NodeName node, long generation) {
+    if (input.spec().nodes().containsKey(node)
+        && input
+            .member(node)
+            .filter(member -> member.labels().containsKey(volume.label()))
+            .isPresent()) {
+      await(volume, node, "swarm to stop the services that use the volume");
+    } else {
+      builder.add(
+          subject(volume), new BlockStep.DetachVolume(node, Optional.of(volume), generation));
+    }
+  }
+
+  private void attach(BlockVolumeName volume, BlockLedger.Volume record, long limit) {
+    NodeName node = record.node();
+    boolean attachedElsewhere =
+        input.statuses().keySet().stream()
+            .filter(other -> !ledger.fenced().contains(other))
+            .anyMatch(
+                other ->
+                    placement.status(other).flatMap(status -> status.device(volume)).isPresent());
+    if (!ledger.fenced().stream().allMatch(fenceCheck::isConfirmed)) {
+      await(volume, node, "a majority of the bricks to enforce the fence");
+    } else if (!ledger.fenced().isEmpty()
+        && placement
+            .status(node)
+            .filter(
+                status ->
+                    status.fenceEnforced()
+                        && status.fence().generation() == ledger.fenceGeneration())
+            .isEmpty()) {
+      await(volume, node, "the node to stop using the bricks of fenced nodes");
+    } else if (attachedElsewhere) {
+      await(volume, node, "another node to detach the volume");
+    } else if (!placement.hasStore(node)) {
+      await(volume, node, "volume " + BlockVolumeName.STORE + " to be mounted");
+    } else if (record.created()) {
+      builder.add(
+          subject(volume),
+          new BlockStep.AttachVolume(node, volume, record.generation(), Optional.empty()));
+    } else {
+      long bytes = Math.min(INITIAL_BYTES, limit);
+      var step = new BlockStep.AttachVolume(node, volume, record.generation(), Optional.of(bytes));
+      allocations.add(new Allocation(volume, bytes, step));
+    }
+  }
+
+  private void grow(BlockVolumeName volume, NodeName node, BlockStatus.Device device, long limit) {
+    long size = device.sizeBytes();
+    if (device.state() == BlockStatus.State.ATTACHING) {
+      await(volume, node, "the volume to be checked and mounted");
+    } else if (device.usedPercent() >= GROWTH_PERCENT && limit - size >= MIN_GROWTH_BYTES) {
+      long grown = Math.min(limit, size + Math.min(size, MAX_GROWTH_BYTES));
+      var step = new BlockStep.GrowVolume(node, volume, device.generation(), grown);
+      allocations.add(new Allocation(volume, grown - size, step));
+    }
+  }
+
+  private void assign(BlockVolumeName volume, BlockPlacement.Claim claim) {
+    if (ledger.holder(volume).isEmpty()) {
+      claim
+          .target()
+          .filter(node -> !placement.isLost(node))
+          .ifPresentOrElse(
+              node ->
+                  write(
+                      volume,
+                      new LedgerEntry.BlockAssigned(
+                          volume, claim.stack(), node, fence.nextGeneration())),
+              () ->
+                  builder.addWaiting(
+                      subject(volume),
+                      new Reason.Prerequisite(
+                          "an active node that has mounted volume "
+                              + BlockVolumeName.STORE
+                              + " and satisfies the constraints of "
+                              + claim.group().services())));
+    }
+  }
+
+  private void write(BlockVolumeName volume, LedgerEntry entry) {
+    builder.add(subject(volume), new WriteLedger(entry));
+  }
+
+  private void await(BlockVolumeName volume, NodeName node, String prerequisite) {
+    builder.addWaiting(subject(volume), node, new Reason.Prerequisite(prerequisite));
+  }
+
+  private static PlanSubject subject(BlockVolumeName volume) {
+    return PlanSubject.Kind.BLOCK_VOLUME.named(volume);
+  }
+}

@@ -1,0 +1,477 @@
+package org.personalcontainers.manager.storage.backup;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.BackupList;
+import org.personalcontainers.core.api.BackupMessages;
+import org.personalcontainers.core.api.BackupStatus;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.backup.BackupManifest;
+import org.personalcontainers.core.backup.RepositoryAccess;
+import org.personalcontainers.core.backup.RepositoryQuery;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.operation.BackupId;
+import org.personalcontainers.core.operation.BackupJob;
+import org.personalcontainers.core.operation.BackupPart;
+import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BackupSpec;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.RepositoryUrl;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.control.agents.AgentConnector;
+import org.personalcontainers.manager.control.operation.OperationView;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.history.NodeYamlEditor;
+import org.personalcontainers.manager.workload.deploy.StackImport;
+import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.stack.BackupCoverage;
+import org.personalcontainers.manager.workload.stack.LocalBindPlan;
+import org.personalcontainers.manager.workload.stack.StackData;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+
+/** Sets up backups, reports on them, and starts their operations for API requests. */
+public record BackupService(ApiContext context) {
+  private static final String PASSWORD_CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789";
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  public BackupStatus status(boolean withCoverage) {
+    ClusterState state = context.state();
+    BackupRecords.Results results = BackupRecords.of(context).results();
+    Optional<BackupCoverage> coverage =
+        withCoverage
+            ? Optional.of(new BackupCoverage(new StackData(state, StackRepository.of(context))))
+            : Optional.empty();
+    List<BackupStatus.Target> targets = new ArrayList<>();
+    List<BackupStatus.NotCovered> missing = new ArrayList<>();
+    for (Optional<StackName> stack : BackupRecords.targets(state.stacks())) {
+      Optional<BackupCoverage.Covered> covered =
+          coverage.flatMap(
+              all ->
+                  stack.isEmpty()
+                      ? Optional.of(all.ofCluster())
+                      : new StackUpdater(context, stack.get())
+                          .effectiveRevision()
+                          .map(
+                              revision ->
+                                  all.of(
+                                      stack.get(),
+                                      revision,
+                                      state.stacks().get(stack.get())
+                                          instanceof DesiredStack.Running)));
+      covered.ifPresent(it -> missing.addAll(it.notCovered()));
+      targets.add(
+          new BackupStatus.Target(
+              stack,
+              covered.stream().flatMap(it -> it.parts().stream()).map(BackupPart::name).toList(),
+              results.backup(stack),
+              results.of(new BackupAction.TestRestore(stack))));
+    }
+    Optional<BackupSpec> spec = state.spec().backup();
+    return new BackupStatus(
+        spec,
+        spec.filter(it -> !it.paused())
+            .flatMap(it -> it.schedule().next(context.clock().instant(), it.timeZone().id())),
+        targets,
+        missing);
+  }
+
+  public BackupMessages.Credentials setUp(RequestContext request, BackupMessages.Setup setup)
+      throws InterruptedException {
+    context.lastPass();
+    Optional<RepositoryAccess> old = BackupRecords.of(context).access();
+    BackupMessages.Credentials given = setup.credentials();
+    boolean isSame = old.filter(it -> it.repository().equals(given.repository())).isPresent();
+    String password =
+        given
+            .password()
+            .or(() -> old.map(RepositoryAccess::password))
+            .orElseGet(BackupService::newPassword);
+    RepositoryAccess access =
+        access(
+            given.repository(),
+            password,
+            isSame && given.environment().isEmpty()
+                ? old.orElseThrow().environment()
+                : given.environment(),
+            old.map(RepositoryAccess::host).orElse(context.state().ledger().cluster().value()));
+    if (ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN) {
+      check(access);
+      return new BackupMessages.Credentials(access.repository(), Optional.empty(), new TreeMap<>());
+    }
+    if (old.isEmpty() && given.password().isEmpty()) {
+      // Otherwise a failure could leave a repository whose password nobody has.
+      context.write(BackupRecords.of(context).write(access));
+    }
+    create(access);
+    ClusterSpec spec = context.state().spec();
+    BackupSpec backup =
+        spec.backup()
+            .orElse(BackupSpec.of(access.repository(), setup.timeZone()))
+            .with(
+                access.repository(),
+                !setup.appendOnly() && spec.backup().filter(it -> isSame && !it.prune()).isEmpty(),
+                spec.isPaused());
+    configure(
+        request,
+        access,
+        "set up backups",
+        current -> current.toBuilder().backup(Optional.of(backup)).build());
+    context.recordEvent(
+        request,
+        EventType.BACKUP_REPOSITORY_SET,
+        EventSubject.CLUSTER,
+        "set the backup repository to " + access.repository());
+    return credentials(access);
+  }
+
+  static RepositoryAccess access(
+      RepositoryUrl url, String password, SortedMap<String, String> environment, String host) {
+    try {
+      if (password.isBlank() || !password.equals(password.strip())) {
+        throw new InvalidValueException(
+            "the password is empty, or starts or ends with white space", "check how it was copied");
+      }
+      return new RepositoryAccess(url, password, environment, host);
+    } catch (InvalidValueException e) {
+      throw ApiException.badRequest(e.problem(), e.remedy());
+    }
+  }
+
+  /** Six groups of five characters have 148 bits, and are easy to type from paper. */
+  private static String newPassword() {
+    return Stream.generate(
+            () ->
+                RANDOM
+                    .ints(5, 0, PASSWORD_CHARACTERS.length())
+                    .mapToObj(i -> PASSWORD_CHARACTERS.substring(i, i + 1))
+                    .collect(Collectors.joining()))
+        .limit(6)
+        .collect(Collectors.joining("-"));
+  }
+
+  private RepositoryQuery.State check(RepositoryAccess access) {
+    RepositoryUrl url = access.repository();
+    if (url.isDirectory()
+        && context.state().spec().storage().volumes().values().stream()
+            .anyMatch(it -> Path.of(url.value()).normalize().startsWith(it.mount().value()))) {
+      throw ApiException.unprocessable(
+          url + " is on a volume of the cluster, and would be lost with it",
+          "use a NAS, another machine or S3");
+    }
+    RepositoryQuery.State found = RepositoryClient.of(context, access).check().state();
+    if (found == RepositoryQuery.State.WRONG_PASSWORD) {
+      throw ApiException.unprocessable(
+          RepositoryClient.WRONG_PASSWORD,
+          "give its password with --password-file, or choose another location");
+    }
+    if (url.isDirectory()) {
+      requireOnAllNodes(access, it -> it.state() != RepositoryQuery.State.NO_DIRECTORY);
+    }
+    return found;
+  }
+
+  private void create(RepositoryAccess access) {
+    if (check(access) != RepositoryQuery.State.READY) {
+      RepositoryClient.of(context, access)
+          .send(AgentEndpoints.CREATE_REPOSITORY, new RepositoryQuery(access));
+    }
+    requireOnAllNodes(access, it -> it.state() == RepositoryQuery.State.READY);
+  }
+
+  /** Each node backs up its own volumes, so all must reach the same repository. */
+  void requireOnAllNodes(RepositoryAccess access, Predicate<RepositoryQuery.Found> isUsable) {
+    PlanningInput input = context.lastPass().input();
+    var found =
+        context
+            .agents()
+            .sendToAll(
+                input,
+                AgentEndpoints.CHECK_REPOSITORY.call(new RepositoryQuery(access)),
+                AgentConnector.TIMEOUT);
+    for (NodeName node : input.statuses().keySet()) {
+      RepositoryQuery.Found here =
+          found.computeIfAbsent(node, _ -> new RepositoryClient(context, access, node).check());
+      if (!isUsable.test(here) || !here.id().equals(found.firstEntry().getValue().id())) {
+        RepositoryUrl url = access.repository();
+        throw ApiException.unprocessable(
+            "%s is not the same on all nodes: it is missing or different on %s"
+                .formatted(url, node),
+            url.isDirectory()
+                ? "mount it on every node; for a disk on one node, use sftp:USER@NODE:"
+                    + url
+                    + " with --ssh-key"
+                : "use an address that all nodes reach");
+      }
+    }
+  }
+
+  /** Stores the credentials together with the change of cluster.yml. No stack is deployed. */
+  void configure(
+      RequestContext request,
+      RepositoryAccess access,
+      String reason,
+      UnaryOperator<ClusterSpec> change)
+      throws InterruptedException {
+    context.changeReadingStore(
+        state -> {
+          BackupRecords records = BackupRecords.of(context);
+          Instant now = context.clock().instant();
+          List<DocumentWrite> writes = new ArrayList<>(List.of(records.write(access)));
+          ClusterSpec spec = change.apply(state.spec());
+          if (records
+              .access(state.spec())
+              .filter(old -> old.repository().equals(access.repository()))
+              .isEmpty()) {
+            if (!state.ledger().operations().running(OperationTask.Backup.class).isEmpty()) {
+              throw ApiException.conflict(
+                  "an operation is using the old repository",
+                  "wait for it, or cancel it; see: pcctl operation ls");
+            }
+            writes.add(records.write(BackupRecords.Results.start(now)));
+          }
+          if (spec.equals(state.spec())) {
+            return new Proposal.Accepted(state, writes);
+          }
+          ClusterState next = state.withSpec(spec);
+          var entry =
+              new RevisionList.Entry(next.ledger().revision(), now, request.actor(), reason);
+          writes.addAll(
+              context
+                  .history()
+                  .writes(
+                      state,
+                      entry,
+                      NodeYamlEditor.withSections(context.history().yaml(state), spec)));
+          return new Proposal.Accepted(next, writes);
+        });
+  }
+
+  public void resume(RequestContext request) throws InterruptedException {
+    RepositoryAccess access = RepositoryClient.access(context);
+    configure(
+        request,
+        access,
+        "resume the restored cluster",
+        spec ->
+            spec.toBuilder()
+                .backup(spec.backup().map(it -> it.with(it.repository(), it.prune(), false)))
+                .build());
+  }
+
+  public BackupMessages.Credentials credentials(RequestContext request) {
+    RepositoryAccess access = RepositoryClient.access(context);
+    context.recordEvent(
+        request,
+        EventType.BACKUP_CREDENTIALS_READ,
+        EventSubject.CLUSTER,
+        "read the password of the backup repository");
+    return credentials(access);
+  }
+
+  private static BackupMessages.Credentials credentials(RepositoryAccess access) {
+    return new BackupMessages.Credentials(
+        access.repository(), Optional.of(access.password()), access.environment());
+  }
+
+  public BackupList list(boolean allClusters) {
+    RepositoryAccess access = RepositoryClient.access(context);
+    return new BackupList(
+        RepositoryClient.of(context, access).backups().stream()
+            .filter(it -> allClusters || it.cluster().equals(access.host()))
+            .toList());
+  }
+
+  /** Starts an operation for each selected stack. */
+  public OperationList start(
+      RequestContext request,
+      BackupMessages.Selection selection,
+      Function<Optional<StackName>, BackupAction> action)
+      throws InterruptedException {
+    RepositoryClient.access(context);
+    if (context.state().spec().isPaused()) {
+      throw ApiException.conflict(
+          "this restored cluster is paused",
+          "when the original cluster is gone, run: pcctl cluster resume");
+    }
+    List<Optional<StackName>> all = BackupRecords.targets(context.state().stacks());
+    for (StackName stack : selection.stacks()) {
+      if (!all.contains(Optional.of(stack))) {
+        throw ApiException.notFound(
+            "stack \"" + stack + "\" not found", "to list stacks, run: pcctl stack ls");
+      }
+    }
+    return new OperationList(
+        start(
+            request,
+            all.stream()
+                .filter(
+                    it ->
+                        selection.stacks().isEmpty()
+                            || it.filter(selection.stacks()::contains).isPresent())
+                .map(action)
+                .toList()));
+  }
+
+  List<OperationList.Item> start(RequestContext request, List<BackupAction> actions)
+      throws InterruptedException {
+    AtomicReference<Ledger> result = new AtomicReference<>();
+    StateChangeRequest change =
+        state -> {
+          ClusterState next = enqueue(state, actions, request.actor(), context.clock().instant());
+          result.set(next.ledger());
+          return new Proposal.Accepted(next);
+        };
+    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+      context.change(change);
+    } else {
+      change.apply(context.state());
+    }
+    Ledger ledger = Objects.requireNonNull(result.get());
+    return actions.stream()
+        .flatMap(action -> queued(ledger, action).stream())
+        .map(new OperationView(ledger, new Plan(List.of(), List.of()))::of)
+        .toList();
+  }
+
+  /** Adds an operation for each action, unless an equal one is waiting. */
+  static ClusterState enqueue(
+      ClusterState state, List<BackupAction> actions, String actor, Instant now) {
+    ClusterState next = state;
+    for (BackupAction action : actions) {
+      if (queued(next.ledger(), action).isEmpty()) {
+        next = next.withStarted(new OperationTask.Backup(action), actor, now);
+      }
+    }
+    return next;
+  }
+
+  private static Optional<Operation> queued(Ledger ledger, BackupAction action) {
+    return ledger.operations().running().stream()
+        .filter(it -> it.task().equals(new OperationTask.Backup(action)))
+        .findFirst();
+  }
+
+  /** The data that an interrupted restore has left must not displace the backup from before it. */
+  static boolean isIncomplete(ApiContext context, Optional<StackName> stack) {
+    return stack
+        .flatMap(
+            name -> StackRepository.of(context).interruptedRestore(context.state().ledger(), name))
+        .isPresent();
+  }
+
+  public BackupMessages.Started restore(
+      RequestContext request, BackupId id, BackupMessages.Restore options)
+      throws InterruptedException {
+    RepositoryClient repository = RepositoryClient.of(context, RepositoryClient.access(context));
+    BackupList.Item backup = repository.find(id);
+    BackupManifest manifest = repository.manifest(id);
+    if (options.name().isPresent() && (backup.stack().isEmpty() || options.path().isPresent())) {
+      throw ApiException.badRequest(
+          "only a whole stack can be restored under another name", "omit the name");
+    }
+    Optional<StackName> stack = options.name().or(backup::stack);
+    BackupJobList jobs = new BackupJobList(context, repository, stack);
+    if (options.path().isPresent()) {
+      jobs.restoreFile(manifest, id, options.path().get());
+      return new BackupMessages.Started(
+          start(request, List.of(new BackupAction.RestoreFile(stack, id, options.path().get()))),
+          List.of(backup),
+          false,
+          List.of());
+    }
+    boolean isCopy = !stack.equals(backup.stack());
+    if (stack
+            .flatMap(name -> new StackStateLookup(context, name).observed())
+            .filter(it -> !it.isManaged())
+            .isPresent()
+        || (isCopy && jobs.isDeployed())) {
+      throw ApiException.conflict(
+          "stack \"" + stack.orElseThrow() + "\" exists already",
+          "choose another name, or remove that stack");
+    }
+    BackupJobList.Restoration restoration = jobs.restoration(manifest, request.actor());
+    boolean replaces = jobs.isDeployed() || !jobs.existing(restoration).isEmpty();
+    var action =
+        new BackupAction.Restore(
+            stack,
+            id,
+            replaces,
+            replaces && !request.isSet(ApiParameters.NO_BACKUP) && !isIncomplete(context, stack),
+            stack.isPresent(),
+            BackupAction.Restore.Stage.CHECK);
+    if (queued(context.state().ledger(), action).isEmpty()) {
+      restoration
+          .stack()
+          .ifPresent(
+              it ->
+                  new StackData(context.state(), StackRepository.of(context))
+                      .checkNoOperation(it.name(), it.revision().stack()));
+    }
+    return new BackupMessages.Started(
+        start(request, List.of(action)),
+        List.of(backup),
+        replaces,
+        warnings(action, manifest, restoration));
+  }
+
+  private List<String> warnings(
+      BackupAction.Restore action, BackupManifest manifest, BackupJobList.Restoration restoration) {
+    List<String> warnings =
+        new ArrayList<>(restoration.stack().map(StackImport::warnings).orElse(List.of()));
+    manifest.parts().forEach(part -> warnings.addAll(part.warnings()));
+    for (BackupJob.RestorePart part : restoration.parts()) {
+      if (action.replaces()
+          && part.deletes()
+          && part.target().location().orElseThrow() instanceof DataLocation.Shared shared
+          && LocalBindPlan.directory(context.state().spec(), action.stack().orElseThrow())
+              .filter(shared.path()::isWithin)
+              .isEmpty()) {
+        warnings.add(
+            "the restore includes %s, and deletes the files that were added to it since the backup"
+                .formatted(shared.path()));
+      }
+    }
+    manifest.parts().stream()
+        .filter(saved -> saved.part().location().isEmpty())
+        .map(saved -> saved.part().name())
+        .forEach(
+            dump ->
+                warnings.add(
+                    "%s is not loaded automatically; to get it, run: pcctl backup download %s %1$s"
+                        .formatted(dump, action.backup())));
+    return warnings;
+  }
+}

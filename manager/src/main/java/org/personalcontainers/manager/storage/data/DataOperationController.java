@@ -1,0 +1,142 @@
+package org.personalcontainers.manager.storage.data;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.StorageKind;
+import org.personalcontainers.core.compose.VolumeLocation;
+import org.personalcontainers.core.compose.yaml.VolumeMount;
+import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.process.PeriodicTask;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.workload.stack.StackData;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.VolumePins;
+
+/**
+ * Ends the operations that have moved or deleted data. Their last change is to the stacks'
+ * documents, which the planner cannot write. The operation ends in the same commit, so the next
+ * leader can repeat an attempt.
+ */
+public record DataOperationController(ApiContext context) {
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+  /** Starts a controller on its own thread. */
+  public static PeriodicTask start(ApiContext context, Consumer<String> log) {
+    return new PeriodicTask("finish volume operations", RETRY_DELAY, log)
+        .repeat(
+            Duration.ZERO,
+            Duration.ZERO,
+            () -> {
+              long changes = context.cluster().changes();
+              new DataOperationController(context).runPass();
+              context.cluster().awaitChange(changes, Duration.ofMinutes(10));
+            });
+  }
+
+  /** Does nothing unless this manager is the leader. */
+  public void runPass() throws InterruptedException {
+    if (context.cluster().lastPass().isPresent()) {
+      for (Operation operation : context.state().ledger().operations().running()) {
+        if (operation.task() instanceof OperationTask.DataTask task
+            && task.phase() == OperationTask.DataTask.Phase.COMMITTING) {
+          context.changeReadingStore(state -> commit(state, operation, task));
+        }
+      }
+    }
+  }
+
+  /** Runs on the reconciler thread, and therefore must not throw. */
+  private Proposal commit(ClusterState state, Operation operation, OperationTask.DataTask task) {
+    if (!state.ledger().operations().isRunning(operation.id())) {
+      return new Proposal.Accepted(state);
+    }
+    try {
+      return switch (task) {
+        case OperationTask.MoveData move -> switchStack(state, operation, move);
+        case OperationTask.DeleteData deletion ->
+            new Proposal.Accepted(
+                finish(state, operation, Operation.State.SUCCEEDED, "the data was deleted"),
+                forget(deletion));
+      };
+    } catch (RuntimeException e) {
+      return new Proposal.Accepted(
+          finish(state, operation, Operation.State.FAILED, String.valueOf(e.getMessage())));
+    }
+  }
+
+  private Proposal switchStack(
+      ClusterState state, Operation operation, OperationTask.MoveData move) {
+    VolumeLocation location =
+        switch (move.target()) {
+          case DataLocation.Block _ -> VolumeLocation.BLOCK;
+          case DataLocation.Local local -> VolumeLocation.local(local.node());
+          case DataLocation.Shared _ -> VolumeLocation.SHARED;
+        };
+    VolumeSwitch change =
+        VolumeSwitch.of(
+            context, state, move.stack(), move.name(), location, operation.requestedBy());
+    StackData before = new StackData(state, StackRepository.of(context));
+    if (!change.target().equals(move.target())
+        || !before.users(move.source()).equals(List.of(move.stack()))
+        || before.find(move.name()).stream()
+            .anyMatch(use -> !before.location(use.mount()).equals(Optional.of(move.source())))) {
+      throw ApiException.conflict("a stack was changed during the copy", "move the volume again");
+    }
+    String message =
+        "stack %s now uses %s. The old files are kept; after checking the stack, delete them with: pcctl volume rm %s"
+            .formatted(
+                move.stack(),
+                move.target().description(),
+                move.source() instanceof DataLocation.Shared shared ? shared.path() : move.name());
+    ClusterState next =
+        finish(change.proposal().state(), operation, Operation.State.SUCCEEDED, message);
+    if (move.node().isPresent()
+        && move.target() instanceof DataLocation.Block(BlockVolumeName volume)
+        && next.stacks().get(move.stack()) instanceof DesiredStack.Running) {
+      OperationTask attach =
+          new OperationTask.MoveBlockVolume(move.stack(), volume, move.node().get());
+      next = next.withStarted(attach, operation.requestedBy(), context.clock().instant());
+    }
+    return new Proposal.Accepted(next, change.proposal().writes());
+  }
+
+  /** The record of a moved volume stays when its former copy is deleted. */
+  private List<DocumentWrite> forget(OperationTask.DeleteData deletion) {
+    VolumePins pins = new VolumePins(context.cluster().documents());
+    return pins.forget(
+        pins.entries().stream()
+            .filter(entry -> deletion.locations().stream().anyMatch(data -> isAt(entry, data)))
+            .map(VolumePins.Entry::volume)
+            .collect(Collectors.toSet()));
+  }
+
+  private static boolean isAt(VolumePins.Entry entry, DataLocation data) {
+    return switch (data) {
+      case DataLocation.Block(var name) ->
+          entry.kind() == StorageKind.BLOCK && entry.volume().equals(name.value());
+      case DataLocation.Local(String name, NodeName node) ->
+          entry.node().equals(Optional.of(node)) && entry.volume().equals(name);
+      case DataLocation.Shared(_, HostPath path) ->
+          entry.kind() == StorageKind.SHARED
+              && entry.volume().equals(VolumeMount.nameOf(entry.stack(), path));
+    };
+  }
+
+  private ClusterState finish(
+      ClusterState state, Operation operation, Operation.State result, String message) {
+    return state.withFinished(operation, result, message, context.clock().instant());
+  }
+}

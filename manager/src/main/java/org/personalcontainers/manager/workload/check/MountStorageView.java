@@ -1,0 +1,84 @@
+package org.personalcontainers.manager.workload.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.api.MountStorage;
+import org.personalcontainers.core.api.MountStorage.Kind;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.ServiceMount;
+import org.personalcontainers.core.compose.VolumeLocation;
+import org.personalcontainers.core.compose.yaml.VolumeMount;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.manager.workload.stack.StackRevision;
+
+/** Describes where a revision keeps the data of each mount. */
+public record MountStorageView(PlanningInput input, StackName stack) {
+  public List<MountStorage> of(StackRevision revision) {
+    ComposeFile file = revision.renderedServices().file();
+    List<MountStorage> all = new ArrayList<>();
+    for (ComposeService service : file.services().values()) {
+      for (int i = 0; i < service.resources().mounts().size(); i++) {
+        ServiceMount mount = service.resources().mounts().get(i);
+        all.add(
+            VolumeMount.of(file, stack, service, i)
+                .map(this::describe)
+                .orElseGet(() -> unmanaged(service, mount)));
+      }
+    }
+    return all;
+  }
+
+  private static MountStorage unmanaged(ComposeService service, ServiceMount mount) {
+    return mount instanceof ServiceMount.HostBind(String source, String target)
+        ? new MountStorage(
+            service.name(), target, Kind.HOST, source, Optional.empty(), Optional.empty())
+        : new MountStorage(
+            service.name(),
+            mount.target(),
+            Kind.TEMPORARY,
+            "",
+            Optional.empty(),
+            Optional.of(false));
+  }
+
+  private MountStorage describe(VolumeMount mount) {
+    Optional<VolumeSpec> shared = VolumePlacement.sharedVolume(input, mount);
+    Kind kind =
+        switch (mount.kind()) {
+          case BLOCK -> Kind.BLOCK;
+          case SHARED -> shared.isPresent() ? Kind.SHARED : Kind.HOST;
+          case LOCAL ->
+              mount.definition() == VolumeMount.Definition.MANAGED || mount.location().isPresent()
+                  ? Kind.LOCAL
+                  : Kind.EXTERNAL;
+        };
+    Optional<Boolean> survives =
+        switch (kind) {
+          case BLOCK -> blockStore().map(store -> VolumePlacement.isReplicated(input, store));
+          case SHARED -> shared.map(volume -> VolumePlacement.isReplicated(input, volume));
+          case LOCAL, TEMPORARY -> Optional.of(false);
+          case HOST, EXTERNAL -> Optional.empty();
+        };
+    return new MountStorage(
+        mount.service().name(),
+        mount.mount().target(),
+        kind,
+        mount.directory().map(HostPath::value).orElse(mount.volume()),
+        mount.location().flatMap(VolumeLocation::node),
+        survives);
+  }
+
+  /** A store that this deployment adds gets the replicas of the default volume. */
+  private Optional<VolumeSpec> blockStore() {
+    StorageSpec storage = input.spec().storage();
+    return Optional.ofNullable(storage.volumes().get(BlockVolumeName.STORE))
+        .or(storage::defaultVolume);
+  }
+}

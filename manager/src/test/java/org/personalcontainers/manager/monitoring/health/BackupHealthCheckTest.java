@@ -1,0 +1,60 @@
+package org.personalcontainers.manager.monitoring.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.spec.BackupSpec;
+import org.personalcontainers.core.spec.RepositoryUrl;
+import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.store.DocumentContent;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentWrite;
+
+class BackupHealthCheckTest {
+  private final HealthInputs inputs = HealthInputs.of("stack-runs");
+
+  @Test
+  void advisesBackupsOnceThereIsAnApp() {
+    assertEquals(List.of(), HealthChecks.evaluate(HealthInputs.healthy().build()));
+    assertEquals(
+        List.of(FindingCode.BACKUP_NOT_CONFIGURED),
+        HealthChecks.evaluate(inputs.build()).stream().map(Finding::code).toList());
+  }
+
+  @Test
+  void reportsFailedInconsistentAndOverdueBackupOfOneStack() throws IOException {
+    List<DocumentWrite> writes = new ArrayList<>();
+    for (String name : List.of("backup/access", "backup/results")) {
+      writes.add(
+          new DocumentWrite.Put(
+              new DocumentName(name),
+              DocumentWrite.ABSENT,
+              DocumentContent.of(
+                  Files.readAllBytes(Path.of("src/test/resources/stored-state/v2", name)))));
+    }
+    BackupSpec backup = BackupSpec.of(new RepositoryUrl("/mnt/backups"), new TimeZoneName("UTC"));
+    inputs
+        .cluster()
+        .change(
+            state ->
+                new StateChangeRequest.Proposal.Accepted(
+                    state.withSpec(state.spec().toBuilder().backup(Optional.of(backup)).build()),
+                    writes));
+
+    assertEquals(
+        List.of(
+            "BACKUP_FAILED stack/blog",
+            "BACKUP_INCONSISTENT stack/blog",
+            "BACKUP_TOO_OLD stack/blog"),
+        inputs.summary());
+  }
+}
