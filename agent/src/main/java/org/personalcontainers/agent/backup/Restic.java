@@ -38,6 +38,9 @@ public final class Restic {
   private static final Pattern VANISHED =
       Pattern.compile("no such file or directory|stale (NFS )?file handle");
 
+  /** restic would retry this error of S3 for 15 minutes. Its init command creates the bucket. */
+  private static final String NO_BUCKET = "specified bucket does not exist";
+
   private final RepositoryAccess access;
   private final List<String> command;
   private final Map<String, String> environment;
@@ -227,9 +230,7 @@ public final class Restic {
     Process process = builder.start();
     process.getOutputStream().close();
     Deque<String> errors = new ConcurrentLinkedDeque<>();
-    Thread errorReader =
-        Thread.startVirtualThread(
-            () -> readErrors(process.errorReader(StandardCharsets.UTF_8), errors));
+    Thread errorReader = Thread.startVirtualThread(() -> readErrors(process, errors));
     timeout.ifPresent(limit -> Thread.startVirtualThread(() -> killAfter(process, limit, errors)));
     try {
       reader.read(process.getInputStream());
@@ -237,7 +238,7 @@ public final class Restic {
       boolean allRead = errorReader.join(Duration.ofSeconds(10));
       if (code != 0 && !(code == INCOMPLETE && allRead && errors.isEmpty())) {
         throw new ResticException(
-            code,
+            errors.stream().anyMatch(error -> error.contains(NO_BUCKET)) ? NO_REPOSITORY : code,
             "restic: "
                 + redact(errors.isEmpty() ? "exit code " + code : String.join("; ", errors)));
       }
@@ -263,8 +264,8 @@ public final class Restic {
   }
 
   /** Keeps the last errors. */
-  private static void readErrors(BufferedReader lines, Deque<String> errors) {
-    try (lines) {
+  private static void readErrors(Process process, Deque<String> errors) {
+    try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8)) {
       for (String line; (line = lines.readLine()) != null; ) {
         JsonNode json =
             line.startsWith("{")
@@ -280,6 +281,9 @@ public final class Restic {
             && errors.add(text)
             && errors.size() > ERROR_LINES) {
           errors.removeFirst();
+        }
+        if (text.contains(NO_BUCKET)) {
+          process.toHandle().destroyForcibly();
         }
       }
     } catch (IOException e) {

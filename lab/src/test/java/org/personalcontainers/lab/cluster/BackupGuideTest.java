@@ -70,7 +70,9 @@ class BackupGuideTest {
         .runAll(List.of());
 
     assertEquals(
-        "stopped", pcctl("backup download wiki web:/data/log"), "the label stops the stack");
+        "stopped\nstopped",
+        pcctl("backup download wiki web:/data/log"),
+        "the label stops the stack for both backups");
     Await.until(
         BackupCluster.TIMEOUT,
         "the stack to run",
