@@ -27,20 +27,6 @@ import org.personalcontainers.core.status.Fact;
  */
 final class CodecFactory {
   private final Map<Type, TypeCodec> cache = new HashMap<>();
-  private final boolean usesDefaults;
-
-  private CodecFactory(boolean usesDefaults) {
-    this.usesDefaults = usesDefaults;
-  }
-
-  /** Creates a factory for network messages. */
-  CodecFactory() {
-    this(false);
-  }
-
-  static CodecFactory forStoredState() {
-    return new CodecFactory(true);
-  }
 
   TypeCodec of(Type type) {
     TypeCodec cached = cache.get(type);
@@ -130,7 +116,7 @@ final class CodecFactory {
   }
 
   private Optional<Object> whenMissing(RecordComponent component, TypeCodec codec) {
-    StoredDefault json = usesDefaults ? component.getAnnotation(StoredDefault.class) : null;
+    StoredDefault json = component.getAnnotation(StoredDefault.class);
     if (json == null) {
       return codec.whenMissing();
     }

@@ -1,7 +1,6 @@
 package org.personalcontainers.core.json;
 
 import java.nio.charset.StandardCharsets;
-import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * Encodes and decodes one type as JSON, with strict parsing and size limits. Supports public,
@@ -40,9 +39,9 @@ public final class JsonCodec<T> {
     return new JsonCodec<>(type, JsonLimits.CLUSTER, MESSAGE_CODECS.get(type));
   }
 
-  /** Returns a codec for documents and state files, which applies {@link StoredDefault}. */
+  /** Returns a codec for documents and state files. */
   public static <T> JsonCodec<T> stored(Class<T> type) {
-    return new JsonCodec<>(type, JsonLimits.CLUSTER, CodecFactory.forStoredState().of(type));
+    return large(type);
   }
 
   static TypeCodec messageCodec(Class<?> type) {

@@ -6,8 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The value of a record component in stored state that was written before the component existed.
- * Only {@code JsonCodec.stored} uses it; in a network message, the field is still required.
+ * The value of a record component in the documents and messages of versions that do not have it.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -30,9 +30,10 @@ class StoredDefaultTest {
   }
 
   @Test
-  void messageStillRequiresField() {
-    assertThrows(
-        DecodeException.class, () -> read(JsonCodec.of(Document.class), "{\"name\":\"a\"}"));
+  void appliesToMessages() {
+    assertEquals(
+        new Job("a", Duration.ofSeconds(30)),
+        read(JsonCodec.of(Document.class), "{\"name\":\"a\"}"));
   }
 
   @Test
