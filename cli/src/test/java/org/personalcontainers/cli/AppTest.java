@@ -199,7 +199,7 @@ final class AppTest extends ShopStackFixture {
     assertTrue(
         list.lines().anyMatch(line -> line.matches("core +Traefik ingress and Portainer")), list);
     String json = fixture.run("stack", "catalogue", "--output", "json").out();
-    assertTrue(json.startsWith("{\n  \"core\": \"Traefik ingress and Portainer\""), json);
+    assertTrue(json.contains("\n  \"core\": \"Traefik ingress and Portainer\""), json);
     CliResult result = fixture.run("stack", "deploy", "core", "--set", "TRAEFIK_VERSION=v3");
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());
     assertTrue(fixture.run("stack", "ps", "core").out().contains("core_traefik  Running"));

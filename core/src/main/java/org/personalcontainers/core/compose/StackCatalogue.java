@@ -21,9 +21,14 @@ public final class StackCatalogue {
   /** The stack to which Traefik sends traces while it is deployed. */
   public static final StackName TRACING_STACK = new StackName("tracing");
 
+  /** A second copy of these stacks would take requests from the first. */
+  public static final List<StackName> TUNNEL_STACKS =
+      List.of(new StackName("cloudflared"), new StackName("tailscale"));
+
   /** A test checks this list against the directory. */
   public static final List<String> NAMES =
       List.of(
+          "cloudflared",
           "core",
           "haproxy",
           "httpd",
@@ -34,6 +39,7 @@ public final class StackCatalogue {
           "pihole",
           "postgres",
           "registry",
+          "tailscale",
           "tracing",
           "verdaccio",
           "whoami",

@@ -43,10 +43,11 @@ class CatalogueRulesTest {
     return StackCatalogue.NAMES;
   }
 
-  /** The endpoint of the VPN is a domain or an IP address. */
-  private static boolean isHostName(StackSetting setting) {
+  /** The VPN and the tunnels also need an address or an account. */
+  private static boolean mayBeRequired(StackSetting setting) {
     return setting.kind() == StackSetting.Kind.DOMAIN
-        || setting.name().value().equals("WIREGUARD_ENDPOINT");
+        || Set.of("WIREGUARD_ENDPOINT", "TUNNEL_TOKEN", "TAILSCALE_AUTH_KEY", "TAILSCALE_ROUTES")
+            .contains(setting.name().value());
   }
 
   private static String text(String name) {
@@ -77,7 +78,7 @@ class CatalogueRulesTest {
   void rendersWithOnlyDomainAndWithoutWarnings(String name) {
     Map<String, String> domains = new TreeMap<>();
     ComposeYaml.settings(text(name), VariableValues.NONE).stream()
-        .filter(setting -> isHostName(setting))
+        .filter(setting -> mayBeRequired(setting))
         .forEach(setting -> domains.put(setting.name().value(), "example.org"));
     ComposeParseResult result = ComposeYaml.parse(name, text(name), VariableValues.plain(domains));
     var parsed = assertInstanceOf(ComposeParseResult.Parsed.class, result, result::toString);
@@ -99,7 +100,7 @@ class CatalogueRulesTest {
     Map<String, String> values = new TreeMap<>();
     for (StackSetting setting : ComposeYaml.settings(text(name), VariableValues.NONE)) {
       values.put(setting.name() + "_BCRYPT", "$2y$08$" + "a".repeat(53));
-      if (isHostName(setting)) {
+      if (mayBeRequired(setting)) {
         values.put(setting.name().value(), "example.org");
       }
     }

@@ -313,7 +313,9 @@ class DeployFormsTest {
     assertEquals(Optional.of("example.org"), setting("core", "DOMAIN").value());
     assertTrue(setting("core", "DASHBOARD_AUTH").stored());
     assertTrue(setting("core", "PORTAINER_PASSWORD").stored());
-    assertTrue(users.ok(ROOT, ApiEndpoints.LIST_CATALOGUE.call()).entries().getFirst().deployed());
+    assertTrue(
+        users.ok(ROOT, ApiEndpoints.LIST_CATALOGUE.call()).entries().stream()
+            .anyMatch(it -> it.name().value().equals("core") && it.deployed()));
     ApiCall<?, ?> change =
         builtIn(
             "core", Map.of("DASHBOARD_AUTH", "me:canary2", "PORTAINER_PASSWORD", "canary-canary2"));

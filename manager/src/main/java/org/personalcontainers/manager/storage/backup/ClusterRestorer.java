@@ -107,6 +107,7 @@ public record ClusterRestorer(ApiContext context) {
         backup
             .stack()
             .filter(it -> old.running().contains(it) || !old.stacks().contains(it))
+            .filter(it -> !StackCatalogue.TUNNEL_STACKS.contains(it))
             .isPresent();
     return new BackupAction.Restore(
         backup.stack(),
