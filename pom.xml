@@ -764,6 +764,13 @@
                       <type>file</type>
                     </data>
                     <data>
+                      <src>${deb}/files/apt.conf</src>
+                      <dst>/etc/apt/apt.conf.d/15${deb.package}</dst>
+                      <type>file</type>
+                      <conffile>true</conffile>
+                      <missingSrc>ignore</missingSrc>
+                    </data>
+                    <data>
                       <src>${deb}/files/tmpfiles.conf</src>
                       <dst>/usr/lib/tmpfiles.d/${deb.package}.conf</dst>
                       <type>file</type>

@@ -253,6 +253,26 @@ ingress:
   # Type: list of domain names without "*.", each in a zone above. Default: none.
   wildcards: [example.org]
 
+  # Keeps the A records of public domains in the zones above at the cluster's public address.
+  # See docs/guides/internet.md.
+  # Type: mapping. Default: none.
+  dynamic_dns:
+    # Whether records are updated.
+    # Type: true or false. Default: true.
+    enabled: true
+
+    # Further names to update, even if the cluster did not create their records.
+    # Type: list of domain names, each in a zone above. Default: none.
+    adopt: [example.org]
+
+    # The secret with a provider's update URL. {address} in the URL stands for the public address.
+    # Type: secret name. Default: none.
+    url_secret: ddns_url
+
+    # Services that respond with the address of their client. If there are several, two must agree.
+    # Type: list of URLs. Default: icanhazip.com, checkip.amazonaws.com and ipify.org.
+    lookup: [https://ip.example.org]
+
   # A second HTTPS entry point, for admin tools and for apps deployed with --internal. See
   # docs/guides/private-services.md. If you remove it, admin tools return to the public entry point,
   # behind their logins, and internal apps become unreachable.
@@ -347,6 +367,21 @@ alerts:
   # notifies you when the calls stop.
   # Type: URL or secret:NAME. Default: none.
   heartbeat: https://ping.example.org/abc
+
+# Unattended maintenance. See docs/guides/maintenance.md.
+# Type: mapping. Default: no window, and images are pruned.
+maintenance:
+  # OS updates, their reboots and automatic image updates start in the three hours from this time.
+  # Type: days and a time, or only a time. Default: none; the OS is not updated, and images are at any time.
+  window: "Sun 04:00"
+
+  # The time zone of the window.
+  # Type: time zone name. Default: UTC.
+  time_zone: Europe/Berlin
+
+  # Whether unused images are deleted when Docker's disk is more than 75 % full.
+  # Type: true or false. Default: true.
+  prune: true
 
 # Backups with restic. `pcctl backup init` adds this section, and stores the credentials.
 # See docs/guides/backups.md.

@@ -44,6 +44,16 @@ class Dns01SolverTest {
     }
 
     @Override
+    public List<String> read(String name, RecordType type) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void write(String name, RecordType type, String value) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public void remove(ChallengeRecord challenge) throws IOException {
       if (error.isPresent()) {
         throw new IOException(error.get());

@@ -60,6 +60,7 @@ import org.personalcontainers.agent.status.StatusCollector;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.StatusSnapshot;
 import org.personalcontainers.agent.status.TaskCountWatcher;
+import org.personalcontainers.agent.system.AptPackages;
 import org.personalcontainers.agent.system.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
@@ -118,6 +119,7 @@ final class Agent implements AutoCloseable {
   private final String instanceId = UUID.randomUUID().toString();
   private final MonotonicClock clock = MonotonicClock.system();
   private final PauseDetector pauseDetector = new PauseDetector(clock);
+  private final AptPackages packages = new AptPackages(new ProcessCommandRunner(List.of()));
   private final FenceStore fenceStore;
   private final RevokedKeysFile revokedKeys;
   private final DockerEngine docker;
@@ -366,6 +368,8 @@ final class Agent implements AutoCloseable {
             new LogEndpoint(socket, largeResponseLock).route(),
             AgentRoute.of(AgentEndpoints.LIST_STACK_TASKS, swarm::stackTasks),
             AgentRoute.of(AgentEndpoints.LIST_NODE_TASKS, swarm::nodeTasks),
+            AgentRoute.of(AgentEndpoints.GET_TASK_DISTRIBUTION, _ -> swarm.distribution()),
+            AgentRoute.of(AgentEndpoints.GET_UPDATES, _ -> packages.pending()),
             AgentRoute.of(AgentEndpoints.LIST_RESOURCES, swarm::resources),
             AgentRoute.of(AgentEndpoints.LIST_DOCKER_VOLUMES, swarm::volumes),
             DirectorySpaceEndpoint.route(),

@@ -48,6 +48,8 @@ final class CommandSpecsTest {
           "download",
           "events",
           "files",
+          "dns",
+          "updates",
           "sheet",
           "history",
           "logs",

@@ -131,7 +131,8 @@ final class RegistryTest extends ShopStackFixture {
     var newest =
         new RegistryResponse.Latest(new ImageReference("shop:1.1.0@sha256:" + "a".repeat(64)));
     fixture.apiFixture().setRegistryGateway((_, _) -> newest);
-    var controller = new ImageUpdateController(fixture.apiFixture().context(), new Random(1));
+    var controller =
+        new ImageUpdateController(fixture.apiFixture().context(), new Random(1), () -> true);
     controller.runPass();
     fixture.apiFixture().advanceClock(Duration.ofMinutes(1));
     controller.runPass();

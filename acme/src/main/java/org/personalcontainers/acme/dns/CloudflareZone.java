@@ -102,10 +102,7 @@ public final class CloudflareZone implements WritableZone {
 
   private List<String> findRecordIds(String records, ChallengeRecord challenge)
       throws IOException, InterruptedException {
-    String path =
-        records + "?type=TXT&per_page=100&name=" + DnsApiClient.urlEncode(challenge.name());
-    return client.get(path).get("result").asArray().stream()
-        .map(JSON.Value::asObject)
+    return find(records, challenge.name(), RecordType.TXT).stream()
         .filter(record -> matches(challenge, record.get("content").asString()))
         .map(record -> record.get("id").asString())
         .toList();
@@ -118,5 +115,37 @@ public final class CloudflareZone implements WritableZone {
 
   private static String quoted(ChallengeRecord challenge) {
     return '"' + challenge.text() + '"';
+  }
+
+  private List<JSON> find(String records, String name, RecordType type)
+      throws IOException, InterruptedException {
+    return client
+        .get(records + "?type=" + type + "&per_page=100&name=" + DnsApiClient.urlEncode(name))
+        .get("result")
+        .asArray()
+        .stream()
+        .map(JSON.Value::asObject)
+        .toList();
+  }
+
+  @Override
+  public List<String> read(String name, RecordType type) throws IOException, InterruptedException {
+    return find(recordsPath(), name, type).stream()
+        .map(record -> record.get("content").asString().replace("\"", ""))
+        .toList();
+  }
+
+  @Override
+  public void write(String name, RecordType type, String value)
+      throws IOException, InterruptedException {
+    String records = recordsPath();
+    client.replace(
+        records,
+        find(records, name, type),
+        new JSONBuilder()
+            .put("type", type.name())
+            .put("name", name)
+            .put("content", type == RecordType.TXT ? '"' + value + '"' : value)
+            .put("ttl", TTL_SECONDS));
   }
 }

@@ -71,12 +71,41 @@ public final class DigitalOceanZone implements WritableZone {
 
   private List<String> findRecordIds(ChallengeRecord challenge)
       throws IOException, InterruptedException {
-    String path =
-        recordsPath + "?type=TXT&per_page=200&name=" + DnsApiClient.urlEncode(challenge.name());
-    return client.get(path).get("domain_records").asArray().stream()
-        .map(JSON.Value::asObject)
+    return find(challenge.name(), RecordType.TXT).stream()
         .filter(record -> record.get("data").asString().equals(challenge.text()))
         .map(record -> record.get("id").asString())
         .toList();
+  }
+
+  private List<JSON> find(String name, RecordType type) throws IOException, InterruptedException {
+    return client
+        .get(recordsPath + "?type=" + type + "&per_page=200&name=" + DnsApiClient.urlEncode(name))
+        .get("domain_records")
+        .asArray()
+        .stream()
+        .map(JSON.Value::asObject)
+        .toList();
+  }
+
+  @Override
+  public List<String> read(String name, RecordType type) throws IOException, InterruptedException {
+    return find(name, type).stream().map(record -> record.get("data").asString()).toList();
+  }
+
+  @Override
+  public void write(String name, RecordType type, String value)
+      throws IOException, InterruptedException {
+    String relative =
+        name.equals(zone.value())
+            ? "@"
+            : name.substring(0, name.length() - zone.value().length() - 1);
+    client.replace(
+        recordsPath,
+        find(name, type),
+        new JSONBuilder()
+            .put("type", type.name())
+            .put("name", relative)
+            .put("data", value)
+            .put("ttl", TTL_SECONDS));
   }
 }

@@ -10,6 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
@@ -63,6 +64,25 @@ final class DnsApiClient {
         request(path)
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
+  }
+
+  /**
+   * Leaves one record. It changes an existing one, which keeps settings such as Cloudflare's proxy.
+   */
+  void replace(String path, List<JSON> existing, JSONBuilder record)
+      throws IOException, InterruptedException {
+    List<String> paths = existing.stream().map(it -> path + "/" + it.get("id").asString()).toList();
+    if (paths.isEmpty()) {
+      post(path, record);
+      return;
+    }
+    send(
+        request(paths.getFirst())
+            .header("Content-Type", "application/json")
+            .method("PATCH", HttpRequest.BodyPublishers.ofString(record.toString())));
+    for (String other : paths.subList(1, paths.size())) {
+      delete(other);
+    }
   }
 
   void delete(String path) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package org.personalcontainers.acme.dns;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.acme.DnsCredential;
 import org.personalcontainers.core.spec.DomainName;
@@ -13,6 +14,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.TSIG;
 import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /**
@@ -79,13 +81,41 @@ public final class Rfc2136Zone implements WritableZone {
     return nameServers.allServe(challenge);
   }
 
+  /** A query would also find a wildcard, but the prerequisite of an empty update does not. */
+  @Override
+  public List<String> read(String name, RecordType type) throws IOException {
+    Name owner = Name.fromString(name, Name.root);
+    int code = Type.value(type.name());
+    Update probe = new Update(zone);
+    probe.present(owner, code);
+    Message response = send(probe);
+    if (response.getRcode() == Rcode.NXRRSET && response.isVerified()) {
+      return List.of();
+    }
+    check(response);
+    return AuthoritativeServers.query(server, owner, code).stream()
+        .filter(record -> record.getType() == code)
+        .map(record -> record.rdataToString().replace("\"", ""))
+        .toList();
+  }
+
+  @Override
+  public void write(String name, RecordType type, String value) throws IOException {
+    Update update = new Update(zone);
+    update.replace(Name.fromString(name, Name.root), Type.value(type.name()), TTL_SECONDS, value);
+    apply(update);
+  }
+
   private static Record record(ChallengeRecord challenge) throws IOException {
     return new TXTRecord(
         Name.fromString(challenge.name(), Name.root), DClass.IN, TTL_SECONDS, challenge.text());
   }
 
   private void apply(Update update) throws IOException {
-    Message response = send(update);
+    check(send(update));
+  }
+
+  private void check(Message response) throws IOException {
     if (response.getRcode() != Rcode.NOERROR) {
       throw new IOException(
           "name server %s rejected the update of zone %s: %s"

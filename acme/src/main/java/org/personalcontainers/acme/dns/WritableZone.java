@@ -1,6 +1,7 @@
 package org.personalcontainers.acme.dns;
 
 import java.io.IOException;
+import java.util.List;
 
 /**
  * A DNS zone whose records can be changed. The methods are idempotent and can block for several
@@ -15,4 +16,17 @@ public interface WritableZone {
 
   /** Returns whether all responding authoritative servers serve the record. */
   boolean isPropagated(ChallengeRecord challenge) throws IOException, InterruptedException;
+
+  /** The types of record that dynamic DNS uses. */
+  enum RecordType {
+    A,
+    CNAME,
+    TXT
+  }
+
+  /** Returns the values of the records with exactly this name, so a wildcard does not count. */
+  List<String> read(String name, RecordType type) throws IOException, InterruptedException;
+
+  /** Makes this the only record of its name and type. */
+  void write(String name, RecordType type, String value) throws IOException, InterruptedException;
 }

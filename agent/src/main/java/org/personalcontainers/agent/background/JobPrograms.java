@@ -2,12 +2,14 @@ package org.personalcontainers.agent.background;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.personalcontainers.agent.host.DirectorySpaceEndpoint;
 import org.personalcontainers.agent.mount.MountRemover;
 import org.personalcontainers.agent.mount.MountServerUpdater;
+import org.personalcontainers.agent.system.AptPackages;
 import org.personalcontainers.agent.system.JobFiles;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -55,6 +57,12 @@ final class JobPrograms {
       case BackgroundJob.AwaitUnused(var locations) -> new DataJobs(context).awaitUnused(locations);
       case BackgroundJob.CopyFiles copy -> new DataJobs(context).copy(copy);
       case BackgroundJob.DeleteFiles(var location) -> new DataJobs(context).delete(location);
+      case BackgroundJob.UpgradePackages upgrade ->
+          new AptPackages(context.runner()).upgrade(upgrade);
+      case BackgroundJob.Reboot(String bootId) ->
+          Files.readAllLines(Path.of("/proc/sys/kernel/random/boot_id")).contains(bootId)
+              ? context.run("systemctl", "reboot")
+              : "";
       case BackgroundJob.RestartGlusterd _ -> context.run("systemctl", "try-restart", "glusterd");
       case BackgroundJob.MeasureSpace(var directory) ->
           new String(

@@ -21,6 +21,7 @@ import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerInfoCache;
 import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
+import org.personalcontainers.agent.docker.registry.ImagePruner;
 import org.personalcontainers.agent.docker.registry.RegistryClient;
 import org.personalcontainers.agent.docker.stack.DockerStackDeployCommand;
 import org.personalcontainers.agent.docker.stack.LocalDataPlacement;
@@ -374,7 +375,8 @@ public final class DockerEngine implements DockerDaemon {
   }
 
   @Override
-  public DaemonResult replaceTasks(StackName stack, ServiceName name, long version) {
+  public DaemonResult replaceTasks(
+      StackName stack, ServiceName name, long version, boolean spreads) {
     return api.getAndApply(
         "/services/" + stack + "_" + name,
         service -> {
@@ -384,6 +386,16 @@ public final class DockerEngine implements DockerDaemon {
           ObjectNode spec = service.path("Spec").deepCopy();
           spec.withObject("/TaskTemplate")
               .put("ForceUpdate", spec.at("/TaskTemplate/ForceUpdate").asLong() + 1);
+          if (spreads) {
+            // With start-first, the scheduler would still count the task that it replaces.
+            // The next deployment restores the service's own settings.
+            long delay =
+                Math.max(spec.at("/UpdateConfig/Delay").asLong(), Duration.ofSeconds(10).toNanos());
+            spec.withObject("/UpdateConfig")
+                .put("Order", "stop-first")
+                .put("Parallelism", 1)
+                .put("Delay", delay);
+          }
           return DockerResults.from(
               api.post(
                   "/services/%s/update?version=%d".formatted(service.path("ID").asText(), version),
@@ -433,6 +445,14 @@ public final class DockerEngine implements DockerDaemon {
         registry.remember(image.value(), result);
         yield new RegistryResponse.Done();
       }
+      case RegistryRequest.Prune(var keep, var logins) ->
+          new ImagePruner(
+                  api,
+                  keep,
+                  image ->
+                      registry.inspect(
+                          image, RegistryCredential.find(logins, image), REGISTRY_TIMEOUT))
+              .prune();
       case RegistryRequest.FindKnown(var image) -> registry.findKnown(image.value());
       case RegistryRequest.Inspect(var image, var credential) ->
           registry.inspect(image.value(), credential, REGISTRY_TIMEOUT);

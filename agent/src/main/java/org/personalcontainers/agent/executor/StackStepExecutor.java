@@ -106,7 +106,9 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
     return SwarmStepExecutor.withSwarm(
         docker,
         step.swarm(),
-        _ -> StepResults.from(docker.replaceTasks(step.stack(), step.service(), step.version())));
+        _ ->
+            StepResults.from(
+                docker.replaceTasks(step.stack(), step.service(), step.version(), step.spreads())));
   }
 
   StepResult unpin(SwarmStep.UnpinService step) {

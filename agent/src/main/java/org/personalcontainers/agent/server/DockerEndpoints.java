@@ -16,6 +16,7 @@ import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.core.status.TaskDistribution;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.HttpProbe;
@@ -48,6 +49,10 @@ public final class DockerEndpoints {
 
   public NodeTasks nodeTasks(ServerRequest request) throws IOException {
     return new StackTaskReader(api).read(request.require(ApiParameters.NODE));
+  }
+
+  public TaskDistribution distribution() throws IOException {
+    return new StackTaskReader(api).distribution();
   }
 
   public DockerVolumes volumes(ServerRequest request) throws IOException {

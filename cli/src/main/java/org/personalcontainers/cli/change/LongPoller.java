@@ -15,12 +15,21 @@ import org.personalcontainers.core.api.NoBody;
  * @param resumeHint the hint that is shown if the user interrupts the command
  */
 public record LongPoller<T>(
-    ApiClient client, ApiCall<NoBody, T> request, ProgressDisplay progress, String resumeHint) {
+    ApiClient client,
+    ApiCall<NoBody, T> request,
+    ProgressDisplay progress,
+    String resumeHint,
+    Duration unreachableTimeout) {
   private static final Duration UNREACHABLE_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   /** Shorter outages are not reported to the user. */
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
+
+  public LongPoller(
+      ApiClient client, ApiCall<NoBody, T> request, ProgressDisplay progress, String resumeHint) {
+    this(client, request, progress, resumeHint, UNREACHABLE_TIMEOUT);
+  }
 
   /**
    * Returns the next response, which may be unchanged if the wait time expired.
@@ -42,7 +51,7 @@ public record LongPoller<T>(
         return client.send(call);
       } catch (CliException error) {
         Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
-        if (error.code() != ExitCode.UNREACHABLE || elapsed.compareTo(UNREACHABLE_TIMEOUT) > 0) {
+        if (error.code() != ExitCode.UNREACHABLE || elapsed.compareTo(unreachableTimeout) > 0) {
           throw error;
         }
         if (elapsed.compareTo(QUIET_PERIOD) > 0) {

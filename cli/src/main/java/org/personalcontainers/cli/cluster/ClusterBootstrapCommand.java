@@ -31,8 +31,11 @@ import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.spec.FloatingAddress;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.spec.yaml.IngressEditor;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -44,6 +47,7 @@ import picocli.CommandLine.ParseResult;
 final class ClusterBootstrapCommand implements CliCommand {
   private static final String FILE = "--file";
   private static final String TRACE = "--trace";
+  private static final String VIP = "--vip";
   private static final String SKIP_CHECKS = "--skip-checks";
   private static final String KEY_LIMITS_UNCHANGED =
       "the cluster already exists, so the join key limits (--open, --ttl, --uses) were not"
@@ -74,6 +78,9 @@ final class ClusterBootstrapCommand implements CliCommand {
   @Override
   public CommandSpec spec() {
     return (adopt ? adoptHelp() : bootstrapHelp())
+        .addOption(
+            CliOptions.value(
+                "ADDRESS", "Free LAN address that moves to another node after a failure", VIP))
         .addOption(
             CliOptions.value("FILE", "Use this cluster.yml instead of the defaults", "-f", FILE))
         .addOption(JoinKeyOptions.open())
@@ -268,7 +275,10 @@ final class ClusterBootstrapCommand implements CliCommand {
     OutputFormat format = OutputFormat.of(args);
     Preview preview =
         trace.record(
-            "dry run", () -> UnreachableRetry.call(console, () -> sendDryRun(manager, request)));
+            "dry run",
+            () ->
+                UnreachableRetry.call(
+                    console, () -> withVip(manager, sendDryRun(manager, request), args)));
     boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
     List<TextTable> tables =
         adopt ? BootstrapTables.adoption(preview) : BootstrapTables.tables(preview);
@@ -306,6 +316,23 @@ final class ClusterBootstrapCommand implements CliCommand {
                   + SKIP_CHECKS)
           .withProblems(failures);
     }
+  }
+
+  private Preview withVip(ApiClient manager, Preview preview, ParseResult args) {
+    Optional<IpAddress> vip =
+        CliOptions.find(args, VIP).map(text -> CliOptions.parse(text, IpAddress::new));
+    if (vip.isEmpty()) {
+      return preview;
+    }
+    String yaml = IngressEditor.withVip(vip, preview.yaml());
+    if (yaml.equals(preview.yaml())) {
+      throw CliException.invalidInput(
+          "cannot add the floating address "
+              + vip.get()
+              + "; no cluster was created\nSet it only once, and "
+              + FloatingAddress.REMEDY);
+    }
+    return sendDryRun(manager, new Request(Optional.of(yaml), JoinKeyOptions.parseIfSet(args)));
   }
 
   private Preview sendDryRun(ApiClient manager, Request request) {

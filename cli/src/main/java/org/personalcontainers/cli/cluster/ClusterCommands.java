@@ -6,6 +6,7 @@ import org.personalcontainers.cli.backup.ClusterResumeCommand;
 import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.Subcommand;
+import org.personalcontainers.cli.operation.MaintenanceCommand;
 
 /** The {@code pcctl cluster} command group. */
 public final class ClusterCommands implements CommandGroup {
@@ -34,6 +35,18 @@ public final class ClusterCommands implements CommandGroup {
             "Apply a cluster.yml and wait for the cluster to converge",
             new ClusterApplyCommand()),
         new Subcommand<>("vip", "Set or remove the floating address", new ClusterVipCommand()),
+        new Subcommand<>(
+            "dns", "Show the public address and the dynamic DNS records", new ClusterDnsCommand()),
+        new Subcommand<>(
+            "updates", "Show pending updates and reboots", new ClusterUpdatesCommand()),
+        new Subcommand<>("upgrade", "Upgrade one node at a time", MaintenanceCommand.UPGRADE),
+        new Subcommand<>("reboot", "Reboot one node at a time", MaintenanceCommand.REBOOT_CLUSTER),
+        new Subcommand<>(
+            "window", "Set the time for automatic updates", new ClusterWindowCommand()),
+        new Subcommand<>(
+            "rebalance",
+            "Spread tasks and databases across the nodes",
+            MaintenanceCommand.REBALANCE),
         new Subcommand<>(
             "approvals", "List steps that need approval", new ClusterApprovalsCommand()),
         new Subcommand<>(

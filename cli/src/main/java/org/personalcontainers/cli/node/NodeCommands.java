@@ -5,6 +5,7 @@ import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.cli.install.NodeInstallCommand;
+import org.personalcontainers.cli.operation.MaintenanceCommand;
 
 /** The {@code pcctl node} command group. */
 public final class NodeCommands implements CommandGroup {
@@ -27,6 +28,7 @@ public final class NodeCommands implements CommandGroup {
         new Subcommand<>("drain", "Move all tasks off a node", new NodeDrainCommand()),
         new Subcommand<>(
             "activate", "Allow tasks to run on a node again", new NodeActivateCommand()),
+        new Subcommand<>("reboot", "Drain and reboot a node", MaintenanceCommand.REBOOT_NODE),
         new Subcommand<>(
             "safe", "Check whether a node can be powered off now", new NodeSafeCommand()),
         new Subcommand<>("rm", "Remove a node from the cluster", new NodeRemoveCommand()));

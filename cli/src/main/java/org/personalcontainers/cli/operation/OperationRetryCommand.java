@@ -25,7 +25,8 @@ final class OperationRetryCommand implements CliCommand {
                 List.of(
                     "If an operation that cluster.yml requires fails or is canceled, the cluster waits for",
                     "this command or for a change to cluster.yml. The new attempt gets a new ID.",
-                    "To repeat an operation that a command started, run that command again."),
+                    "A reboot or an upgrade resumes with the node at which it stopped. To repeat any other",
+                    "operation that a command started, run that command again."),
                 List.of("pcctl operation retry 3")))
         .addOption(CliOptions.yes())
         .addOption(CliOptions.dryRun());

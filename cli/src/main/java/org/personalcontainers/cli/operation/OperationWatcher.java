@@ -32,6 +32,7 @@ import picocli.CommandLine.ParseResult;
  */
 public record OperationWatcher(ApiClient client, ParseResult args, CliConsole console) {
   private static final Duration LONG_POLL = Duration.ofSeconds(5);
+  private static final Duration REBOOT_TIME = Duration.ofMinutes(15);
 
   /**
    * Follows the operation and prints its result. Returns 0 if it succeeded, 1 if it failed or was
@@ -103,6 +104,9 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
         OperationList.Item item = poller.next(hash, LONG_POLL);
         boolean unchanged = item.hash().equals(hash);
         hash = item.hash();
+        if (item.kind() == OperationList.Kind.MAINTAIN_NODES) {
+          poller = new LongPoller<>(client, poller.request(), progress, resumeHint, REBOOT_TIME);
+        }
         if (item.state() != Operation.State.RUNNING) {
           progress.show(List.of());
           return item;

@@ -45,6 +45,7 @@ import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.doctor.DiagnosticReport;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.health.HealthReport;
+import org.personalcontainers.core.spec.MaintenanceSpec;
 
 /**
  * The catalogue of the manager's API. The manager binds a handler to each constant, pcctl calls
@@ -187,6 +188,33 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .parameters(STACK, DRY_RUN)
           .returns(OperationList.Item.class);
+  public static final ApiEndpoint<NoBody, DynamicDnsStatus> GET_DYNAMIC_DNS =
+      declare("GET", "/v1/dynamic-dns", "Get the public address and the state of its DNS records")
+          .role(VIEWER)
+          .routing(Routing.LEADER_IF_CONNECTED)
+          .returns(DynamicDnsStatus.class);
+  public static final ApiEndpoint<NoBody, MaintenanceStatus> GET_MAINTENANCE =
+      declare("GET", "/v1/maintenance", "Get the maintenance window and the pending updates")
+          .role(VIEWER)
+          .returns(MaintenanceStatus.class);
+  public static final ApiEndpoint<MaintenanceStatus.Request, MaintenanceStatus.Started>
+      START_MAINTENANCE =
+          declare("POST", "/v1/maintenance", "Reboot or upgrade one node at a time")
+              .role(ADMIN)
+              .parameters(DRY_RUN)
+              .body(MaintenanceStatus.Request.class)
+              .returns(MaintenanceStatus.Started.class);
+  public static final ApiEndpoint<NoBody, MaintenanceStatus.Started> REBALANCE =
+      declare("POST", "/v1/rebalance", "Spread tasks and block volumes across the nodes")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .returns(MaintenanceStatus.Started.class);
+  public static final ApiEndpoint<MaintenanceSpec, ApplySpecResult> SET_MAINTENANCE =
+      declare("PUT", "/v1/spec/maintenance", "Set the maintenance section of cluster.yml")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .body(MaintenanceSpec.class)
+          .returns(ApplySpecResult.class);
   public static final ApiEndpoint<NoBody, BackupStatus> GET_BACKUP_STATUS =
       declare("GET", "/v1/backup-status", "Get the last backup and restore test of each stack")
           .role(VIEWER)

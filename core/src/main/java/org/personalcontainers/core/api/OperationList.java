@@ -28,7 +28,9 @@ public record OperationList(List<Item> operations) {
     BACK_UP,
     RESTORE,
     TEST_RESTORE,
-    PRUNE_BACKUPS
+    PRUNE_BACKUPS,
+    MAINTAIN_NODES,
+    REBALANCE
   }
 
   /**

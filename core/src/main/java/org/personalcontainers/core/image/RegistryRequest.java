@@ -30,4 +30,8 @@ public sealed interface RegistryRequest {
   /** Reads the image's manifest. The agent uses the result to explain why tasks fail. */
   record Inspect(ImageReference image, Optional<RegistryCredential> credential)
       implements RegistryRequest {}
+
+  /** Deletes the node's other unused images that their registry still has. */
+  record Prune(List<ImageReference> keep, List<RegistryCredential> credentials)
+      implements RegistryRequest {}
 }

@@ -6,6 +6,8 @@ import java.util.List;
 public sealed interface RegistryResponse {
   record Done() implements RegistryResponse {}
 
+  record Pruned(int images) implements RegistryResponse {}
+
   /** The newest image, with its tag and digest. It can be the current one. */
   record Latest(ImageReference image) implements RegistryResponse {}
 

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.operation;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -199,6 +200,28 @@ public sealed interface BackgroundJob {
     @Override
     public String description() {
       return "update the mount unit of " + mountPoint;
+    }
+  }
+
+  /** Reboots the node, unless it has another boot ID by now. */
+  record Reboot(String bootId) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "reboot";
+    }
+  }
+
+  /**
+   * Downloads or installs packages. The result is the {@code PendingUpdates} of this work.
+   *
+   * @param version the version of Personal Containers; empty for the newest one
+   */
+  record UpgradePackages(
+      OperationTask.MaintainNodes.Work work, Optional<String> version, int schema, boolean installs)
+      implements BackgroundJob {
+    @Override
+    public String description() {
+      return (installs ? "install" : "download") + " the packages";
     }
   }
 }

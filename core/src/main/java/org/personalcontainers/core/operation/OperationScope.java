@@ -16,6 +16,12 @@ public sealed interface OperationScope {
   /** The operation takes the node out of service. */
   record OfNode(NodeName name) implements OperationScope {}
 
+  /** The operation takes one node after the other out of service. */
+  record OfEachNode() implements OperationScope {}
+
+  /** The placement of tasks. */
+  record OfTasks() implements OperationScope {}
+
   /** The backups that belong to no stack. */
   record OfRepository() implements OperationScope {}
 
@@ -29,7 +35,11 @@ public sealed interface OperationScope {
   default boolean overlaps(OperationScope other) {
     return this instanceof OfCluster
         || other instanceof OfCluster
-        || (this instanceof OfNode && other instanceof OfNode)
+        || (stopsNode() && other.stopsNode())
         || equals(other);
+  }
+
+  private boolean stopsNode() {
+    return this instanceof OfNode || this instanceof OfEachNode;
   }
 }

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
@@ -41,6 +42,8 @@ public sealed interface OperationTask {
               .<OperationScope>map(OperationScope.OfStack::new)
               .orElse(new OperationScope.OfRepository());
       case ReplaceNode task -> new OperationScope.OfNode(task.oldNode());
+      case MaintainNodes _ -> new OperationScope.OfEachNode();
+      case Rebalance _ -> new OperationScope.OfTasks();
       case SwitchStorageTls _, RecoverCluster _ -> new OperationScope.OfCluster();
     };
   }
@@ -71,7 +74,8 @@ public sealed interface OperationTask {
   default boolean cancelable(Ledger ledger) {
     return switch (this) {
       case HealFiles _, ResolveSplitBrain _, DeleteVolume _, ChangeBricks _, ReplaceNode _ -> true;
-      case MoveBlockVolume _, DataTask _, Backup _ -> true;
+      case MoveBlockVolume _, DataTask _, Backup _, Rebalance _ -> true;
+      case MaintainNodes task -> task.phase() != MaintainNodes.Phase.INSTALL;
       case ReplicateVolume task -> ledger.volumes().get(task.name()) instanceof VolumeRecord.Local;
       // In the last phase, canceling only starts the services without waiting for all mounts.
       case SwitchStorageTls task -> ledger.usesStorageTls() == task.enabled();
@@ -394,6 +398,137 @@ public sealed interface OperationTask {
     @Override
     public String description() {
       return "replace node " + oldNode + " with " + newNode;
+    }
+  }
+
+  /**
+   * Reboots or upgrades one node at a time.
+   *
+   * @param version the version of Personal Containers to install; empty until the first node has
+   *     found the newest one
+   * @param schema the version of the stored state, which that version must support
+   * @param accepted the codes of the findings that do not stop it, which an older version may not
+   *     know
+   */
+  record MaintainNodes(
+      Work work,
+      Optional<String> version,
+      int schema,
+      List<String> accepted,
+      List<NodeName> nodes,
+      Position position)
+      implements OperationTask {
+    public MaintainNodes {
+      accepted = List.copyOf(accepted);
+      nodes = List.copyOf(nodes);
+    }
+
+    /** What happens on each node. */
+    public enum Work {
+      REBOOT,
+      /** Only Personal Containers. */
+      UPGRADE,
+      /** All other packages. */
+      UPGRADE_OS,
+      UPGRADE_ALL;
+
+      public boolean upgradesProduct() {
+        return this == UPGRADE || this == UPGRADE_ALL;
+      }
+
+      public boolean upgradesOs() {
+        return this == UPGRADE_OS || this == UPGRADE_ALL;
+      }
+    }
+
+    /** The phases of each node, in order. The last one follows the last node. */
+    public enum Phase {
+      DOWNLOAD,
+      CHECK,
+      DRAIN,
+      INSTALL,
+      REBOOT,
+      VERIFY,
+      HEAL,
+      MIGRATE
+    }
+
+    /**
+     * How far the operation has come.
+     *
+     * @param bootId the node's boot ID when the phase began
+     */
+    public record Position(int index, MaintainNodes.Phase phase, Optional<String> bootId) {
+      public static Position startOf(int index) {
+        return new Position(index, MaintainNodes.Phase.DOWNLOAD, Optional.empty());
+      }
+    }
+
+    public NodeName node() {
+      return nodes.get(position.index);
+    }
+
+    public MaintainNodes.Phase phase() {
+      return position.phase;
+    }
+
+    /** Returns whether the current node must run no tasks. */
+    public boolean drains() {
+      return phase().compareTo(MaintainNodes.Phase.DRAIN) >= 0
+          && phase().compareTo(MaintainNodes.Phase.VERIFY) <= 0;
+    }
+
+    /** A reboot does not complete a failed upgrade. */
+    @Override
+    public boolean isLike(OperationTask other) {
+      return other instanceof MaintainNodes task
+          && (work == Work.REBOOT) == (task.work == Work.REBOOT);
+    }
+
+    public boolean isPending(NodeName node) {
+      return nodes.indexOf(node) > position.index;
+    }
+
+    public MaintainNodes at(Position next) {
+      return new MaintainNodes(work, version, schema, accepted, nodes, next);
+    }
+
+    public MaintainNodes withVersion(String found) {
+      return new MaintainNodes(work, Optional.of(found), schema, accepted, nodes, position);
+    }
+
+    @Override
+    public String description() {
+      String where = nodes.size() == 1 ? node().value() : "all nodes";
+      String product = "install Personal Containers " + version.orElse("updates");
+      return switch (work) {
+        case REBOOT -> "reboot " + where;
+        case UPGRADE -> product + " on " + where;
+        case UPGRADE_OS -> "install OS updates on " + where;
+        case UPGRADE_ALL -> product + " and OS updates on " + where;
+      };
+    }
+  }
+
+  /** Replaces the tasks of one service after the other, so that swarm places them again. */
+  record Rebalance(List<Service> services) implements OperationTask {
+    public Rebalance {
+      services = List.copyOf(services);
+    }
+
+    /** A service. It is done when its version has changed. */
+    public record Service(StackName stack, ServiceName name, long version) {
+      @Override
+      public String toString() {
+        return stack + "_" + name;
+      }
+    }
+
+    @Override
+    public String description() {
+      return services.stream()
+          .map(Service::toString)
+          .collect(Collectors.joining(", ", "spread the tasks of ", ""));
     }
   }
 }

@@ -121,6 +121,8 @@ public final class BlockPlacement {
         .filter(node -> canTake(node, group))
         .sorted(
             Comparator.comparing((NodeName node) -> !previous.contains(node))
+                .thenComparing(
+                    node -> input.maintenance().filter(task -> task.isPending(node)).isPresent())
                 .thenComparingLong(this::load))
         .toList();
   }
@@ -140,6 +142,7 @@ public final class BlockPlacement {
     return !ledger.fenced().contains(node)
         && !isBeingReplaced(node)
         && hasAvailability(node, Availability.ACTIVE)
+        && !input.drains(node)
         && status(node).isPresent()
         && hasStore(node)
         && input
@@ -173,7 +176,7 @@ public final class BlockPlacement {
    * start.
    */
   private boolean isDrained(NodeName node) {
-    return hasAvailability(node, Availability.DRAIN)
+    return input.drains(node)
         && input.member(node).stream()
             .allMatch(member -> member.availability() == Availability.DRAIN);
   }

@@ -50,7 +50,7 @@ public final class NodeOutageSafetyCheck {
   }
 
   /** Checks an outage that the operation causes, so that the operation does not block itself. */
-  static Result checkNodeLoss(PlanningInput input, NodeName node, Operation cause) {
+  public static Result checkNodeLoss(PlanningInput input, NodeName node, Operation cause) {
     return check(input, node, input.raftMembers(), input.statuses().keySet(), Set.of(cause));
   }
 
@@ -96,7 +96,9 @@ public final class NodeOutageSafetyCheck {
   private static boolean uses(PlanningInput input, Operation operation, NodeName node) {
     boolean inScope =
         switch (operation.task().scope()) {
-          case OperationScope.OfCluster _, OperationScope.OfNode _ -> true;
+          case OperationScope.OfCluster _, OperationScope.OfNode _, OperationScope.OfEachNode _ ->
+              true;
+          case OperationScope.OfTasks _ -> false;
           case OperationScope.OfVolume(VolumeName volume) ->
               Stream.ofNullable(input.ledger().volumes().get(volume))
                   .flatMap(record -> record.directories().stream())

@@ -16,10 +16,13 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -221,6 +224,25 @@ public final class PlanningInput {
     return status(node)
         .flatMap(status -> status.host().ifKnown())
         .map(HostStatus::storageTlsOrNone);
+  }
+
+  /** Returns whether the spec or a maintenance operation wants the node to be empty. */
+  public boolean drains(NodeName node) {
+    NodeSpec own = spec.nodes().get(node);
+    return (own != null && own.availability() == Availability.DRAIN)
+        || (maintenance().filter(task -> task.drains() && task.node().equals(node)).isPresent()
+            && spec.nodes().values().stream()
+                .anyMatch(
+                    other -> !other.equals(own) && other.availability() == Availability.ACTIVE));
+  }
+
+  public Optional<OperationTask.MaintainNodes> maintenance() {
+    return ledger.operations().running(OperationTask.MaintainNodes.class).stream().findFirst();
+  }
+
+  /** Returns whether the cluster has too few managers to keep quorum without this one. */
+  public boolean isEssentialManager(NodeName node) {
+    return raftMembers.contains(node) && raftMembers.size() < 3;
   }
 
   /** Returns empty if keepalived is not configured on the node, or if that is unknown. */

@@ -126,5 +126,5 @@ public interface DockerDaemon {
   DaemonResult unpin(StackName stack, ServiceName service);
 
   /** Like {@code docker service update --force}. Outdated if the service has another version. */
-  DaemonResult replaceTasks(StackName stack, ServiceName service, long version);
+  DaemonResult replaceTasks(StackName stack, ServiceName service, long version, boolean spreads);
 }

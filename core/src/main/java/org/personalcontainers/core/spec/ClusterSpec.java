@@ -21,6 +21,7 @@ public record ClusterSpec(
     IngressSpec ingress,
     Optional<AlertsSpec> alerts,
     Optional<BackupSpec> backup,
+    Optional<MaintenanceSpec> maintenance,
     SortedMap<StackName, StackSpec> stacks) {
   public ClusterSpec {
     nodes = SortedCopies.copy(nodes);
@@ -42,6 +43,7 @@ public record ClusterSpec(
             new StorageSpec(StorageSpec.Driver.LOCAL, new TreeMap<>()),
             FailoverSpec.DEFAULT,
             IngressSpec.DEFAULT,
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             new TreeMap<>())
@@ -80,9 +82,19 @@ public record ClusterSpec(
     return alerts.map(AlertsSpec::secrets).orElse(List.of());
   }
 
+  /** Returns whether alerts or dynamic DNS send requests with the secret. */
+  public boolean notifiesWith(SecretName secret) {
+    return alertSecrets().contains(secret)
+        || ingress.dynamicDns().flatMap(DynamicDnsSpec::urlSecret).equals(Optional.of(secret));
+  }
+
   /** Returns whether this is a restored cluster that must not interfere with its original. */
   public boolean isPaused() {
     return backup.filter(BackupSpec::paused).isPresent();
+  }
+
+  public MaintenanceSpec maintenanceOrDefault() {
+    return maintenance.orElse(MaintenanceSpec.DEFAULT);
   }
 
   public Builder toBuilder() {
@@ -101,6 +113,7 @@ public record ClusterSpec(
     private IngressSpec ingress;
     private Optional<AlertsSpec> alerts;
     private Optional<BackupSpec> backup;
+    private Optional<MaintenanceSpec> maintenance;
     private SortedMap<StackName, StackSpec> stacks;
 
     private Builder(ClusterSpec from) {
@@ -114,6 +127,7 @@ public record ClusterSpec(
       ingress = from.ingress;
       alerts = from.alerts;
       backup = from.backup;
+      maintenance = from.maintenance;
       stacks = from.stacks;
     }
 
@@ -162,6 +176,11 @@ public record ClusterSpec(
       return this;
     }
 
+    public Builder maintenance(MaintenanceSpec value) {
+      maintenance = Optional.of(value);
+      return this;
+    }
+
     public Builder stacks(SortedMap<StackName, StackSpec> value) {
       stacks = value;
       return this;
@@ -169,7 +188,17 @@ public record ClusterSpec(
 
     public ClusterSpec build() {
       return new ClusterSpec(
-          cluster, nodes, managers, networks, firewall, storage, failover, ingress, alerts, backup,
+          cluster,
+          nodes,
+          managers,
+          networks,
+          firewall,
+          storage,
+          failover,
+          ingress,
+          alerts,
+          backup,
+          maintenance,
           stacks);
     }
   }

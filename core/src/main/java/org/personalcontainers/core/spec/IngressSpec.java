@@ -24,7 +24,8 @@ public record IngressSpec(
     Optional<DnsSpec> dns,
     Optional<InternalIngress> internal,
     @StoredDefault("\"off\"") Ui ui,
-    Optional<IpAddress> vip) {
+    Optional<IpAddress> vip,
+    Optional<DynamicDnsSpec> dynamicDns) {
 
   /** The settings of a cluster.yml without an ingress section. */
   public static final IngressSpec DEFAULT =
@@ -38,6 +39,7 @@ public record IngressSpec(
           Optional.empty(),
           Optional.empty(),
           Ui.OFF,
+          Optional.empty(),
           Optional.empty());
 
   /** The prefix that {@link #domain} gets in the host name of the web UI. */
@@ -140,6 +142,7 @@ public record IngressSpec(
     private Optional<InternalIngress> internal;
     private Ui ui;
     private Optional<IpAddress> vip;
+    private Optional<DynamicDnsSpec> dynamicDns;
 
     private Builder(IngressSpec from) {
       domain = from.domain;
@@ -152,6 +155,7 @@ public record IngressSpec(
       internal = from.internal;
       ui = from.ui;
       vip = from.vip;
+      dynamicDns = from.dynamicDns;
     }
 
     public Builder domain(Optional<DomainName> value) {
@@ -204,8 +208,14 @@ public record IngressSpec(
       return this;
     }
 
+    public Builder dynamicDns(Optional<DynamicDnsSpec> value) {
+      dynamicDns = value;
+      return this;
+    }
+
     public IngressSpec build() {
-      return new IngressSpec(domain, email, nodes, acme, challenge, ca, dns, internal, ui, vip);
+      return new IngressSpec(
+          domain, email, nodes, acme, challenge, ca, dns, internal, ui, vip, dynamicDns);
     }
   }
 }

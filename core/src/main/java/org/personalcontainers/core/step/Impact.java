@@ -31,7 +31,8 @@ public enum Impact {
       case BackgroundJob.CopyFiles _ -> SAFE;
       // A restore only has its approval checked, because it must also run during a disruption.
       case BackgroundJob.Backup _ -> SAFE;
-      case BackgroundJob.RestartGlusterd _ -> DISRUPTIVE;
+      case BackgroundJob.RestartGlusterd _, BackgroundJob.Reboot _ -> DISRUPTIVE;
+      case BackgroundJob.UpgradePackages upgrade -> upgrade.installs() ? DISRUPTIVE : SAFE;
       case BackgroundJob.UnmountVolume _, BackgroundJob.DeleteBrick _ -> DESTRUCTIVE;
       case BackgroundJob.OverwriteVersions _, BackgroundJob.DeleteFiles _ -> DESTRUCTIVE;
     };

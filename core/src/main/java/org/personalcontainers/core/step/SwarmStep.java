@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
@@ -432,7 +433,12 @@ public sealed interface SwarmStep extends NodeStep {
 
   /** Replaces a service's tasks with a rolling update, if the service still has this version. */
   record ReplaceTasks(
-      NodeName node, SwarmId swarm, StackName stack, ServiceName service, long version)
+      NodeName node,
+      SwarmId swarm,
+      StackName stack,
+      ServiceName service,
+      long version,
+      @StoredDefault("false") boolean spreads)
       implements SwarmStep {
     @Override
     public Set<StepLock> locks() {

@@ -35,6 +35,7 @@ import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.RepositoryUrl;
 import org.personalcontainers.core.spec.Subnet;
@@ -63,6 +64,7 @@ final class ValueGenerator {
           Map.entry(RepositoryUrl.class, List.of("/mnt/backups", "s3:s3.example.org/home")),
           Map.entry(TimeZoneName.class, List.of("UTC", "Europe/Berlin")),
           Map.entry(CronSchedule.class, List.of("0 3 * * *", "never")),
+          Map.entry(MaintenanceSpec.Window.class, List.of("Sun 04:00")),
           Map.entry(BackupId.class, List.of("4f2a91c7")));
 
   /** Valid for all other names and IDs. */

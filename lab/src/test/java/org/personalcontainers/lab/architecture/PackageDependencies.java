@@ -102,6 +102,7 @@ record PackageDependencies(String root) {
               Set.of(
                   "manager.access",
                   "manager.cluster.join",
+                  "manager.cluster.maintenance",
                   "manager.cluster.node",
                   "manager.cluster.recovery",
                   "manager.cluster.spec",
@@ -137,6 +138,24 @@ record PackageDependencies(String root) {
                   "manager.store",
                   "manager.store.events",
                   "manager.store.history")),
+          Map.entry(
+              "manager.cluster.maintenance",
+              Set.of(
+                  "manager.access",
+                  "manager.cluster.node",
+                  "manager.cluster.spec",
+                  "manager.control.agents",
+                  "manager.control.operation",
+                  "manager.control.planner",
+                  "manager.control.reconciler",
+                  "manager.control.request",
+                  "manager.control.state",
+                  "manager.monitoring.health",
+                  "manager.storage.backup",
+                  "manager.store",
+                  "manager.store.history",
+                  "manager.workload.registry",
+                  "manager.workload.stack")),
           Map.entry(
               "manager.cluster.membership",
               Set.of(
@@ -300,6 +319,7 @@ record PackageDependencies(String root) {
                   "manager.access",
                   "manager.api",
                   "manager.cluster.join",
+                  "manager.cluster.maintenance",
                   "manager.cluster.membership",
                   "manager.cluster.node",
                   "manager.cluster.peer",
@@ -372,6 +392,8 @@ record PackageDependencies(String root) {
               Set.of(
                   "manager.cluster.join",
                   "manager.control.reconciler",
+                  "manager.control.request",
+                  "manager.control.state",
                   "manager.store",
                   "manager.store.events",
                   "manager.store.secret",

@@ -51,8 +51,14 @@ class CloudflareContractTest extends ZoneContract {
                     ? "[{\"id\":\"%s\",\"name\":\"%s\"}]".formatted(ID, ZONE)
                     : "[]");
         case "GET " + RECORDS ->
-            result(listAsJson(name, "{\"id\":\"%d\",\"type\":\"TXT\",\"content\":\"%s\"}"));
+            result(listAsJson(request, "{\"id\":\"%d\",\"type\":\"TXT\",\"content\":\"%s\"}"));
         case "POST " + RECORDS -> add(request);
+        case "PATCH " + RECORDS + "/" ->
+            update(
+                    request.path().substring(RECORDS.length() + 1),
+                    request.body().get("content").asString())
+                ? result("{}")
+                : error(404, 81044, "Record does not exist.");
         case "DELETE " + RECORDS + "/" ->
             remove(request.path().substring(RECORDS.length() + 1))
                 ? result("{\"id\":\"x\"}")
@@ -62,9 +68,11 @@ class CloudflareContractTest extends ZoneContract {
     }
 
     private ApiResponse add(ApiRequest request) {
-      TxtRecord record =
-          new TxtRecord(
-              request.body().get("name").asString(), request.body().get("content").asString());
+      DnsRecord record =
+          new DnsRecord(
+              request.body().get("type").asString(),
+              request.body().get("name").asString(),
+              request.body().get("content").asString());
       return contains(record)
           ? error(400, 81058, "An identical record already exists.")
           : result("{\"id\":\"" + add(record) + "\"}");

@@ -38,9 +38,14 @@ class DigitalOceanContractTest extends ZoneContract {
     @Override
     ApiResponse handle(ApiRequest request) {
       return switch (request.method() + " " + request.path().replaceFirst("s/[0-9]+$", "s/")) {
-        case "GET " + RECORDS ->
-            new ApiResponse(200, records(request.query().getOrDefault("name", "")));
+        case "GET " + RECORDS -> new ApiResponse(200, records(request));
         case "POST " + RECORDS -> add(request);
+        case "PATCH " + RECORDS + "/" ->
+            update(
+                    request.path().substring(RECORDS.length() + 1),
+                    request.body().get("data").asString())
+                ? new ApiResponse(200, "{}")
+                : notFound();
         case "DELETE " + RECORDS + "/" ->
             remove(request.path().substring(RECORDS.length() + 1))
                 ? new ApiResponse(204, "")
@@ -53,9 +58,9 @@ class DigitalOceanContractTest extends ZoneContract {
       return error(404, "not_found", "The resource you were accessing could not be found.");
     }
 
-    private String records(String name) {
+    private String records(ApiRequest request) {
       return "{\"domain_records\":%s,\"links\":{},\"meta\":{\"total\":0}}"
-          .formatted(listAsJson(name, "{\"id\":%d,\"type\":\"TXT\",\"data\":\"%s\"}"));
+          .formatted(listAsJson(request, "{\"id\":%d,\"type\":\"TXT\",\"data\":\"%s\"}"));
     }
 
     /** The API expects a name relative to the zone, and accepts duplicates. */
@@ -64,7 +69,12 @@ class DigitalOceanContractTest extends ZoneContract {
       if (name.endsWith(ZONE.value())) {
         return error(422, "unprocessable_entity", "Name must be relative to the domain.");
       }
-      long id = add(new TxtRecord(name + "." + ZONE, request.body().get("data").asString()));
+      long id =
+          add(
+              new DnsRecord(
+                  request.body().get("type").asString(),
+                  name + "." + ZONE,
+                  request.body().get("data").asString()));
       return new ApiResponse(201, "{\"domain_record\":{\"id\":" + id + "}}");
     }
   }

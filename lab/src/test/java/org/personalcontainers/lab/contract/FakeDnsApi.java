@@ -37,11 +37,11 @@ abstract class FakeDnsApi implements AutoCloseable {
 
   private final HttpsServer server;
   private final SSLContext tls;
-  private final Map<Long, TxtRecord> records = new TreeMap<>();
+  private final Map<Long, DnsRecord> records = new TreeMap<>();
   private long lastId = 3_000_000_000L;
 
-  /** A TXT record with its fully qualified name. */
-  record TxtRecord(String name, String content) {}
+  /** A record with its fully qualified name. */
+  record DnsRecord(String type, String name, String content) {}
 
   /** A request to the API. */
   record ApiRequest(String method, String path, Map<String, String> query, JSON body) {}
@@ -130,7 +130,7 @@ abstract class FakeDnsApi implements AutoCloseable {
                 pair -> pair[0], pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8)));
   }
 
-  synchronized long add(TxtRecord record) {
+  synchronized long add(DnsRecord record) {
     records.put(++lastId, record);
     return lastId;
   }
@@ -139,14 +139,20 @@ abstract class FakeDnsApi implements AutoCloseable {
     return records.remove(Long.valueOf(id)) != null;
   }
 
-  synchronized boolean contains(TxtRecord record) {
+  synchronized boolean update(String id, String content) {
+    return records.computeIfPresent(
+            Long.valueOf(id), (_, old) -> new DnsRecord(old.type(), old.name(), content))
+        != null;
+  }
+
+  synchronized boolean contains(DnsRecord record) {
     return records.containsValue(record);
   }
 
   synchronized Set<String> txtRecords(String name) {
     return records.values().stream()
         .filter(record -> record.name().equals(name))
-        .map(TxtRecord::content)
+        .map(DnsRecord::content)
         .map(content -> content.replace("\"", ""))
         .collect(Collectors.toSet());
   }
@@ -155,9 +161,12 @@ abstract class FakeDnsApi implements AutoCloseable {
    * Returns the records of a name as a JSON array. The format receives each record's id and
    * content.
    */
-  synchronized String listAsJson(String name, String format) {
+  synchronized String listAsJson(ApiRequest request, String format) {
     return records.entrySet().stream()
-        .filter(entry -> entry.getValue().name().equals(name))
+        .filter(
+            entry ->
+                entry.getValue().name().equals(request.query().get("name"))
+                    && entry.getValue().type().equals(request.query().get("type")))
         .map(
             entry ->
                 format.formatted(entry.getKey(), entry.getValue().content().replace("\"", "\\\"")))

@@ -1,6 +1,8 @@
 package org.personalcontainers.lab.contract;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.personalcontainers.acme.dns.ChallengeRecord;
 import org.personalcontainers.acme.dns.WritableZone;
@@ -51,5 +53,18 @@ record RetryingZone(WritableZone zone) implements WritableZone {
       }
     }
     call.run();
+  }
+
+  @Override
+  public List<String> read(String name, RecordType type) throws IOException, InterruptedException {
+    List<String> values = new ArrayList<>();
+    retry(() -> values.addAll(zone.read(name, type)));
+    return values;
+  }
+
+  @Override
+  public void write(String name, RecordType type, String value)
+      throws IOException, InterruptedException {
+    retry(() -> zone.write(name, type, value));
   }
 }

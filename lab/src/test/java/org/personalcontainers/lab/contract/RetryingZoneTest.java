@@ -45,6 +45,16 @@ class RetryingZoneTest {
     }
 
     @Override
+    public List<String> read(String name, RecordType type) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void write(String name, RecordType type, String value) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public boolean isPropagated(ChallengeRecord challenge) throws IOException {
       respond("shows");
       return true;

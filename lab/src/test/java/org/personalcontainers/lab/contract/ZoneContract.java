@@ -7,11 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.acme.dns.AddressUpdater;
 import org.personalcontainers.acme.dns.ChallengeRecord;
 import org.personalcontainers.acme.dns.WritableZone;
+import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.status.DnsRecordState;
 import org.personalcontainers.lab.cluster.KnotServer;
 import org.personalcontainers.lab.real.Await;
 
@@ -117,5 +122,33 @@ abstract class ZoneContract {
     ChallengeRecord challenge = new ChallengeRecord(new DomainName("other.test"), "x");
     IOException error = assertThrows(IOException.class, () -> other.add(challenge));
     System.out.println("error: " + error.getMessage());
+  }
+
+  @Test
+  void changesOnlyAddressesThatTheClusterCreatedOrAdopted() throws Exception {
+    assertEquals(DnsRecordState.CURRENT, update("home", "203.0.113.1", false));
+    assertEquals(DnsRecordState.CURRENT, update("home", "203.0.113.2", false));
+    assertEquals(DnsRecordState.NOT_OWNED, update("other", "203.0.113.3", false));
+    assertEquals(
+        List.of("203.0.113.2"), zone().read("app.home." + ZONE, WritableZone.RecordType.A));
+
+    assertEquals(DnsRecordState.CURRENT, update("other", "203.0.113.3", true));
+    assertEquals(
+        List.of("203.0.113.3"), zone().read("app.home." + ZONE, WritableZone.RecordType.A));
+  }
+
+  private DnsRecordState update(String cluster, String address, boolean adopted) throws Exception {
+    return new AddressUpdater(zone(), ZONE, new ClusterName(cluster), new IpAddress(address))
+        .update("app.home." + ZONE, adopted);
+  }
+
+  @Test
+  void overridesNoWildcard() throws Exception {
+    zone().write("*.proxied." + ZONE, WritableZone.RecordType.A, "192.0.2.9");
+    var updater =
+        new AddressUpdater(zone(), ZONE, new ClusterName("home"), new IpAddress("203.0.113.1"));
+
+    assertEquals(DnsRecordState.NOT_OWNED, updater.update("app.proxied." + ZONE, false));
+    assertEquals(List.of(), zone().read("app.proxied." + ZONE, WritableZone.RecordType.A));
   }
 }

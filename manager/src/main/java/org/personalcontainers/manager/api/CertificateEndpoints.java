@@ -14,6 +14,7 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.certificates.CertificateRepository;
 import org.personalcontainers.manager.workload.certificates.CertificateView;
+import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
 import org.personalcontainers.manager.workload.certificates.ManualRenewal;
 import org.personalcontainers.manager.workload.certificates.RequiredCertificates;
 import org.personalcontainers.manager.workload.stack.StackRepository;
@@ -23,6 +24,9 @@ record CertificateEndpoints(ApiContext context) {
 
   List<ApiRoute> all() {
     return List.of(
+        ApiRoute.of(
+            ApiEndpoints.GET_DYNAMIC_DNS,
+            _ -> DynamicDnsController.STATUS.read(context.cluster().documents())),
         ApiRoute.of(ApiEndpoints.LIST_CERTIFICATES, this::certificates),
         ApiRoute.of(ApiEndpoints.RENEW_CERTIFICATE, this::renew));
   }

@@ -23,6 +23,7 @@ import org.personalcontainers.manager.access.UserAuthenticator;
 import org.personalcontainers.manager.access.UserRepository;
 import org.personalcontainers.manager.access.UserRequestException;
 import org.personalcontainers.manager.access.UserService;
+import org.personalcontainers.manager.cluster.maintenance.MaintenanceService;
 import org.personalcontainers.manager.cluster.recovery.ClusterRecovery;
 import org.personalcontainers.manager.cluster.spec.VolumeReplicationService;
 import org.personalcontainers.manager.control.agents.AgentConnector;
@@ -114,6 +115,10 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new OperationEndpoints(context).all());
     routes.addAll(new BackupEndpoints(context).all());
+    routes.addAll(
+        new MaintenanceEndpoints(
+                new MaintenanceService(context, dependencies.self(), dependencies.health()))
+            .all());
     VolumeReplicationService replication = new VolumeReplicationService(context);
     routes.add(
         ApiRoute.of(

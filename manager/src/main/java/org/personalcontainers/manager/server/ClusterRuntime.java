@@ -3,11 +3,14 @@ package org.personalcontainers.manager.server;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.personalcontainers.core.acme.AddressUpdate;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.HealthReport;
@@ -15,6 +18,9 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.cluster.join.RevocationList;
+import org.personalcontainers.manager.cluster.maintenance.MaintenanceController;
+import org.personalcontainers.manager.cluster.maintenance.MaintenanceScheduler;
+import org.personalcontainers.manager.cluster.maintenance.MaintenanceService;
 import org.personalcontainers.manager.cluster.membership.HttpManagerClient;
 import org.personalcontainers.manager.cluster.membership.RaftMembershipController;
 import org.personalcontainers.manager.cluster.peer.ForwardedRequestHandler;
@@ -46,6 +52,7 @@ import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.store.events.EventWriter;
 import org.personalcontainers.manager.workload.certificates.AcmeGateway;
 import org.personalcontainers.manager.workload.certificates.CertificateController;
+import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
 import org.personalcontainers.manager.workload.gate.HealthGateController;
 import org.personalcontainers.manager.workload.registry.ImageUpdateController;
 import org.personalcontainers.manager.workload.registry.RegistryController;
@@ -58,13 +65,14 @@ final class ClusterRuntime implements AutoCloseable {
   private static final Duration REGISTRY_RETRY_DELAY = Duration.ofSeconds(10);
 
   private final RaftStoreFactory.OpenStore opened;
+  private final VersionedStore store;
   private final ReconcilerRuntime reconciler;
   private final RaftClusterAccess cluster;
   private final RaftMembershipController membership;
   private final PeerService peers;
   private final ReadOnlyObserver observer;
   private final PeriodicTask registryLogins;
-  private final PeriodicTask imageUpdates;
+  private final List<PeriodicTask> maintenance;
   private final EventWriter eventWriter;
   private final CertificateController certificates;
   private final PeriodicTask healthGate;
@@ -91,7 +99,10 @@ final class ClusterRuntime implements AutoCloseable {
    * @param forwardedHandler handles requests that other managers forward
    */
   record Remotes(
-      PeerDiscovery peerDiscovery, ForwardedRequestHandler forwardedHandler, AcmeGateway acme) {}
+      PeerDiscovery peerDiscovery,
+      ForwardedRequestHandler forwardedHandler,
+      AcmeGateway acme,
+      Function<AddressUpdate, AddressUpdate.Result> dns) {}
 
   ClusterRuntime(
       RaftStoreFactory.OpenStore opened,
@@ -103,7 +114,7 @@ final class ClusterRuntime implements AutoCloseable {
     this.opened = opened;
     this.observer = new ReadOnlyObserver(connector, System::nanoTime);
     EventLog eventLog = observers.eventLog();
-    DocumentStore store =
+    this.store =
         new VersionedStore(
             opened.store(),
             StateSchema.CURRENT,
@@ -133,9 +144,6 @@ final class ClusterRuntime implements AutoCloseable {
     this.registryLogins =
         startRegistryTask(
             "apply the registry logins", observers, new RegistryController(context)::runPass);
-    this.imageUpdates =
-        startRegistryTask(
-            "update images", observers, new ImageUpdateController(context, new Random())::runPass);
     this.membership =
         RaftMembershipController.start(
             new RaftMembershipController.Services(
@@ -162,6 +170,39 @@ final class ClusterRuntime implements AutoCloseable {
     this.backups = BackupController.start(context, observers.log());
     this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());
     this.health = startHealthMonitor(context, identity, connector, observers);
+    var service = new MaintenanceService(context, identity.node(), () -> Optional.of(health));
+    this.maintenance = startMaintenance(service, remotes, observers);
+  }
+
+  private List<PeriodicTask> startMaintenance(
+      MaintenanceService service, Remotes remotes, Observers observers) {
+    MaintenanceController controller = new MaintenanceController(service, store::migrate);
+    Duration interval = MaintenanceScheduler.INTERVAL;
+    return List.of(
+        startRegistryTask(
+            "update images",
+            observers,
+            new ImageUpdateController(service.context(), new Random(), service::isQuiet)::runPass),
+        PeriodicTask.every(
+            interval,
+            "schedule maintenance",
+            observers.log(),
+            new MaintenanceScheduler(service)::runPass),
+        PeriodicTask.every(
+            interval,
+            "update DNS records",
+            observers.log(),
+            new DynamicDnsController(service.context(), remotes.dns())::runPass),
+        new PeriodicTask("maintain the nodes", Duration.ofSeconds(2), observers.log())
+            .repeat(
+                Duration.ZERO,
+                Duration.ZERO,
+                () -> {
+                  long changes = cluster.changes();
+                  cluster.awaitChange(
+                      changes,
+                      controller.runPass() ? Duration.ofSeconds(3) : Duration.ofMinutes(10));
+                }));
   }
 
   /** Each task has its own thread, because a registry can respond slowly. */
@@ -212,7 +253,7 @@ final class ClusterRuntime implements AutoCloseable {
 
   /** Returns the keys that this manager rejects. */
   RevokedKeys revokedKeys() {
-    return RevocationList.of(opened.store().all(), opened.store().members().keySet());
+    return RevocationList.of(store.all(), store.members().keySet());
   }
 
   /**
@@ -250,7 +291,7 @@ final class ClusterRuntime implements AutoCloseable {
     certificates.close();
     membership.close();
     registryLogins.close();
-    imageUpdates.close();
+    maintenance.forEach(PeriodicTask::close);
     eventWriter.close();
     peers.close();
     opened.store().close();

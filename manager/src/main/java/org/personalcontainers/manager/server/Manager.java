@@ -35,6 +35,8 @@ import org.personalcontainers.manager.monitoring.metrics.MetricsCertificateEndpo
 import org.personalcontainers.manager.monitoring.metrics.ReconcileCounters;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
 import org.personalcontainers.manager.storage.backup.BackupRecords;
+import org.personalcontainers.manager.store.StateSchema;
+import org.personalcontainers.manager.store.VersionedStore;
 import org.personalcontainers.manager.store.atomix.FatalErrorHandler;
 import org.personalcontainers.manager.store.atomix.RaftSettings;
 import org.personalcontainers.manager.store.events.EventLog;
@@ -190,12 +192,14 @@ public final class Manager implements AutoCloseable {
                 new ClusterRuntime(
                     opened,
                     self,
-                    cloneDetector.connector(opened.store()),
+                    cloneDetector.connector(
+                        new VersionedStore(opened.store(), StateSchema.CURRENT, _ -> {})),
                     observers,
                     new ClusterRuntime.Remotes(
                         new PeerDiscovery(paths.ports().peer()),
                         forwardedHandler,
-                        new AcmeSubprocess(paths.acmeDirectory())),
+                        new AcmeSubprocess(paths.acmeDirectory()),
+                        new AcmeSubprocess(paths.acmeDirectory())::updateRecords),
                     paths.quorumAlertsFile()));
     lifecycle.resume();
     return lifecycle;

@@ -1,7 +1,9 @@
 package org.personalcontainers.manager.store;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.personalcontainers.core.json.JsonCodec;
 
 /**
@@ -27,6 +29,11 @@ public record StateSchema(List<Migration> migrations) {
   public interface Migration {
     /** Returns the new content, or the document's own content to leave it unchanged. */
     DocumentContent migrate(StoredDocument document);
+
+    /** The opposite of {@link #migrate}. It is applied to writes until the store is migrated. */
+    default DocumentContent revert(StoredDocument document) {
+      return document.content();
+    }
   }
 
   /**
@@ -36,10 +43,23 @@ public record StateSchema(List<Migration> migrations) {
    */
   public record StoredVersion(int version, Optional<DocumentName> resumeAfter) {
     static StoredVersion of(DocumentStore store) {
-      return store
-          .get(NAME)
+      return of(store.get(NAME));
+    }
+
+    public static StoredVersion of(Map<DocumentName, StoredDocument> documents) {
+      return of(Optional.ofNullable(documents.get(NAME)));
+    }
+
+    private static StoredVersion of(Optional<StoredDocument> stored) {
+      return stored
           .map(document -> CODEC.read(document.content().bytes()))
           .orElse(new StoredVersion(1, Optional.empty()));
+    }
+
+    private int versionOf(DocumentName name) {
+      return resumeAfter.filter(last -> name.compareTo(last) > 0).isPresent()
+          ? version - 1
+          : version;
     }
 
     DocumentWrite write(DocumentStore store) {
@@ -55,5 +75,50 @@ public record StateSchema(List<Migration> migrations) {
   /** Returns whether a newer manager has migrated the store, or has started to. */
   public boolean isOlderThan(DocumentStore store) {
     return version() < StoredVersion.of(store).version();
+  }
+
+  /** Returns whether the documents are still stored in the format of an earlier version. */
+  public boolean isNewerThan(Map<DocumentName, StoredDocument> documents) {
+    return version() > StoredVersion.of(documents).version();
+  }
+
+  /** Converts a stored document to this version. */
+  StoredDocument read(StoredDocument document, StoredVersion stored) {
+    try {
+      return convert(document, pending(document.name(), stored), Migration::migrate);
+    } catch (RuntimeException e) {
+      // It may be encrypted with a missing key. Its reader reports that, and the others keep
+      // working.
+      return document;
+    }
+  }
+
+  /** Converts a write to the stored version. */
+  DocumentWrite write(DocumentWrite write, StoredVersion stored) {
+    if (!(write instanceof DocumentWrite.Put(var name, long revision, var content))) {
+      return write;
+    }
+    StoredDocument document = new StoredDocument(name, revision, content);
+    return new DocumentWrite.Put(
+        name,
+        revision,
+        convert(document, pending(name, stored).reversed(), Migration::revert).content());
+  }
+
+  private List<Migration> pending(DocumentName name, StoredVersion stored) {
+    return name.equals(NAME)
+        ? List.of()
+        : migrations.stream().skip(stored.versionOf(name) - 1L).toList();
+  }
+
+  private static StoredDocument convert(
+      StoredDocument document,
+      List<Migration> steps,
+      BiFunction<Migration, StoredDocument, DocumentContent> direction) {
+    StoredDocument result = document;
+    for (Migration step : steps) {
+      result = new StoredDocument(result.name(), result.revision(), direction.apply(step, result));
+    }
+    return result;
   }
 }

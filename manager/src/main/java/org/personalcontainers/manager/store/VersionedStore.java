@@ -1,15 +1,18 @@
 package org.personalcontainers.manager.store;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.personalcontainers.manager.store.StateSchema.StoredVersion;
 
 /**
- * A store that is only written in this manager's schema version. Before the first write or quorum
- * round of a term, it migrates older documents. It rejects all writes to a newer store.
+ * A store that appears in this manager's schema version. Until {@link #migrate} is called, it
+ * converts reads and writes, so that older managers can still lead. It rejects all writes to a
+ * newer store.
  */
 public final class VersionedStore implements DocumentStore {
   private final DocumentStore store;
@@ -18,6 +21,12 @@ public final class VersionedStore implements DocumentStore {
 
   /** Only the leader changes the version, so one check per term is enough. */
   private volatile long checkedTerm = -1;
+
+  /** The term in which the migration was requested. */
+  private volatile long migrationTerm = -1;
+
+  /** Whether no conversion is needed any more. */
+  private volatile boolean current;
 
   /**
    * Wraps a store.
@@ -33,6 +42,16 @@ public final class VersionedStore implements DocumentStore {
 
   @Override
   public StoreResult commit(long term, List<DocumentWrite> writes) {
+    if (current) {
+      return convertAndCommit(term, writes);
+    }
+    // The stored version must not change between the conversion and the commit.
+    synchronized (this) {
+      return convertAndCommit(term, writes);
+    }
+  }
+
+  private StoreResult convertAndCommit(long term, List<DocumentWrite> writes) {
     if (term != checkedTerm) {
       StoreResult checked = confirmLeadership(term);
       if (!(checked instanceof StoreResult.Committed)) {
@@ -42,8 +61,18 @@ public final class VersionedStore implements DocumentStore {
     List<DocumentWrite> all = new ArrayList<>(writes);
     if (store.all().isEmpty()) {
       all.add(new StoredVersion(schema.version(), Optional.empty()).write(store));
+    } else if (!current) {
+      StoredVersion stored = StoredVersion.of(store);
+      all.replaceAll(write -> schema.write(write, stored));
     }
     return store.commit(term, all);
+  }
+
+  /** Rewrites the store in this manager's version. Afterwards, older managers cannot lead. */
+  public synchronized StoreResult migrate(long term) {
+    migrationTerm = term;
+    checkedTerm = -1;
+    return confirmLeadership(term);
   }
 
   /** The quorum round comes first, because a new leader may not have applied all entries yet. */
@@ -54,7 +83,7 @@ public final class VersionedStore implements DocumentStore {
     }
     StoreResult result = store.confirmLeadership(term);
     return term != checkedTerm && result instanceof StoreResult.Committed
-        ? migrate(term, result)
+        ? continueMigration(term, result)
         : result;
   }
 
@@ -64,18 +93,21 @@ public final class VersionedStore implements DocumentStore {
             .formatted(StoredVersion.of(store).version(), schema.version()));
   }
 
-  private synchronized StoreResult migrate(long term, StoreResult confirmed) {
+  private synchronized StoreResult continueMigration(long term, StoreResult confirmed) {
     if (schema.isOlderThan(store)) {
       return newerSchema();
     }
     StoredVersion target = new StoredVersion(schema.version(), Optional.empty());
     StoreResult result = confirmed;
     while (result instanceof StoreResult.Committed) {
-      if (store.all().isEmpty() || StoredVersion.of(store).equals(target)) {
+      StoredVersion stored = StoredVersion.of(store);
+      if (store.all().isEmpty()
+          || stored.equals(target)
+          || (term != migrationTerm && stored.resumeAfter().isEmpty())) {
         checkedTerm = term;
         break;
       }
-      result = migrateNextDocument(term, StoredVersion.of(store));
+      result = migrateNextDocument(term, stored);
     }
     return result;
   }
@@ -126,12 +158,21 @@ public final class VersionedStore implements DocumentStore {
 
   @Override
   public Optional<StoredDocument> get(DocumentName name) {
-    return store.get(name);
+    return current ? store.get(name) : Optional.ofNullable(all().get(name));
   }
 
   @Override
   public SortedMap<DocumentName, StoredDocument> all() {
-    return store.all();
+    if (current) {
+      return store.all();
+    }
+    SortedMap<DocumentName, StoredDocument> documents = new TreeMap<>(store.all());
+    StoredVersion stored = StoredVersion.of(documents);
+    current =
+        !documents.isEmpty()
+            && stored.equals(new StoredVersion(schema.version(), Optional.empty()));
+    documents.replaceAll((_, document) -> schema.read(document, stored));
+    return Collections.unmodifiableSortedMap(documents);
   }
 
   @Override

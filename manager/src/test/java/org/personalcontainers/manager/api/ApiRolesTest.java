@@ -64,6 +64,11 @@ class ApiRolesTest {
       viewer GET /v1/stacks/{stack}/tasks
       viewer GET /v1/stacks/{stack}/history
       viewer GET /v1/certificates
+      viewer GET /v1/dynamic-dns
+      viewer GET /v1/maintenance
+      admin POST /v1/maintenance
+      admin POST /v1/rebalance
+      admin PUT /v1/spec/maintenance
       viewer GET /v1/secrets
       viewer PUT /v1/users/{user}/password
       viewer GET /v1/tokens

@@ -183,7 +183,10 @@ final class ClusterGrowthTest {
         new PeerDiscovery(peerPort),
         (request, user) ->
             ServerResponse.text(200, node + " handled " + request.path() + " for " + user.name()),
-        request -> new AcmeResponse.Inconclusive("no ACME server in this test"));
+        request -> new AcmeResponse.Inconclusive("no ACME server in this test"),
+        _ -> {
+          throw new AssertionError("no DNS zone is configured");
+        });
   }
 
   @Test

@@ -83,7 +83,10 @@ final class SingleManagerFixture {
         new ClusterRuntime.Remotes(
             new PeerDiscovery(paths.ports().peer()),
             (request, user) -> ServerResponse.text(200, ""),
-            request -> new AcmeResponse.Inconclusive("no ACME server in this test")),
+            request -> new AcmeResponse.Inconclusive("no ACME server in this test"),
+            _ -> {
+              throw new AssertionError("no DNS zone is configured");
+            }),
         paths.quorumAlertsFile());
   }
 

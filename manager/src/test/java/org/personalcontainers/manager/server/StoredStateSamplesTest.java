@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.personalcontainers.core.api.DynamicDnsStatus;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.StackOwners;
 import org.personalcontainers.core.backup.RepositoryAccess;
@@ -36,6 +37,7 @@ import org.personalcontainers.manager.cluster.join.JoinKeyRecord;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.monitoring.alerts.AlertRepository;
 import org.personalcontainers.manager.monitoring.health.AlertFailure;
+import org.personalcontainers.manager.monitoring.health.MaintenanceRecord;
 import org.personalcontainers.manager.monitoring.health.OpenFindingsRecord;
 import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.store.DocumentContent;
@@ -91,6 +93,8 @@ final class StoredStateSamplesTest {
           json("image-update", ImageUpdateRecord.class),
           text("invited", MemberId::parse),
           json("key", JoinKeyRecord.class),
+          json("maintenance", MaintenanceRecord.class),
+          json("dynamic-dns", DynamicDnsStatus.class),
           json("registry", RegistryLoginRecord.class),
           text("revoked-keys", RevokedKeys::parse),
           json("schema", StateSchema.StoredVersion.class),
@@ -174,7 +178,7 @@ final class StoredStateSamplesTest {
     }
     assertInstanceOf(
         StoreResult.Committed.class,
-        new VersionedStore(store, StateSchema.CURRENT, _ -> {}).confirmLeadership(term));
+        new VersionedStore(store, StateSchema.CURRENT, _ -> {}).migrate(term));
     for (StoredDocument document : store.all().values()) {
       String kind = document.name().value().split("/", 2)[0];
       Objects.requireNonNull(

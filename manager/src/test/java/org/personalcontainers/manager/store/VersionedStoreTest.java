@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,14 +21,23 @@ class VersionedStoreTest {
 
   /** Not idempotent, so that a second application shows. */
   private static StateSchema.Migration append(String suffix) {
-    return document ->
-        document.name().value().startsWith("note/")
+    return new StateSchema.Migration() {
+      @Override
+      public DocumentContent migrate(StoredDocument document) {
+        return document.name().value().startsWith("note/")
             ? DocumentContent.of(document.content().text() + suffix)
             : document.content();
+      }
+
+      @Override
+      public DocumentContent revert(StoredDocument document) {
+        return DocumentContent.of(document.content().text().replaceFirst(suffix + "$", ""));
+      }
+    };
   }
 
   /** Starts a manager that has these migrations, as the leader of a new term. */
-  private DocumentStore manager(StateSchema.Migration... migrations) {
+  private VersionedStore manager(StateSchema.Migration... migrations) {
     group.elect(PI1);
     return new VersionedStore(raw, new StateSchema(List.of(migrations)), messages::add);
   }
@@ -39,6 +51,10 @@ class VersionedStoreTest {
 
   private StoreResult confirm(DocumentStore store) {
     return store.confirmLeadership(raw.role().term());
+  }
+
+  private StoreResult migrate(VersionedStore store) {
+    return store.migrate(raw.role().term());
   }
 
   private String text(String name) {
@@ -57,12 +73,13 @@ class VersionedStoreTest {
   }
 
   @Test
-  void appliesMigrationsInOrderAndOnceBeforeFirstWrite() {
+  void appliesMigrationsInOrderAndOnce() {
     DocumentStore old = manager();
     put(old, "note/a");
     put(old, "other");
+    migrate(manager(append("2"), append("3")));
     put(manager(append("2"), append("3")), "note/b");
-    confirm(manager(append("2"), append("3")));
+    migrate(manager(append("2"), append("3")));
     assertEquals(List.of("x23", "x", "x"), List.of(text("note/a"), text("note/b"), text("other")));
     assertEquals(
         List.of(
@@ -77,9 +94,15 @@ class VersionedStoreTest {
     put(old, "note/a");
     put(old, "note/b");
     group.dropResponses(true);
-    assertInstanceOf(StoreResult.Unknown.class, confirm(manager(append("2"))));
+    assertInstanceOf(StoreResult.Unknown.class, migrate(manager(append("2"))));
     assertEquals(List.of("x2", "x"), List.of(text("note/a"), text("note/b")));
     group.dropResponses(false);
+    assertEquals(
+        List.of("x2", "x2"),
+        manager(append("2")).all().values().stream()
+            .limit(2)
+            .map(it -> it.content().text())
+            .toList());
     assertInstanceOf(StoreResult.Incompatible.class, put(manager(), "note/c"));
     assertInstanceOf(StoreResult.Committed.class, confirm(manager(append("2"))));
     assertEquals(List.of("x2", "x2"), List.of(text("note/a"), text("note/b")));
@@ -98,16 +121,40 @@ class VersionedStoreTest {
   }
 
   @Test
-  void failingMigrationBlocksWritesAndNamesDocument() {
+  void failingMigrationNamesDocument() {
     put(manager(), "note/a");
-    DocumentStore store =
+    VersionedStore store =
         manager(
             _ -> {
               throw new IllegalStateException("bad field");
             });
-    String reason = put(store, "note/b").describe();
+    String reason = migrate(store).describe();
     assertTrue(
         reason.startsWith("cannot migrate document note/a to schema version 2: bad"), reason);
     assertEquals("{\"version\":1}", text("schema"));
+  }
+
+  @Test
+  void oldAndNewManagersTakeTurnsUntilTheMigration() {
+    put(manager(), "note/a");
+    DocumentStore upgraded = manager(append("2"), append("3"));
+    upgraded.commit(
+        raw.role().term(),
+        List.of(
+            new DocumentWrite.Put(
+                new DocumentName("note/b"), DocumentWrite.ABSENT, DocumentContent.of("y23"))));
+
+    assertEquals("x23", upgraded.get(new DocumentName("note/a")).orElseThrow().content().text());
+    assertEquals(List.of("x", "y"), List.of(text("note/a"), text("note/b")));
+    assertInstanceOf(StoreResult.Committed.class, put(manager(), "note/c"));
+  }
+
+  @Test
+  void packageDeclaresItsSchemaVersion() throws IOException {
+    assertTrue(
+        Files.readAllLines(Path.of("src/deb/control/control"))
+            .contains(
+                "Provides: personal-containers-schema (= %d)"
+                    .formatted(StateSchema.CURRENT.version())));
   }
 }

@@ -39,6 +39,7 @@ import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.json.ObserveResponse;
+import org.personalcontainers.core.json.PendingUpdates;
 import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
@@ -51,6 +52,7 @@ import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.status.TaskDistribution;
 import org.personalcontainers.core.status.UsageCounters;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.StepResult;
@@ -147,6 +149,12 @@ public final class AgentEndpoints {
       declare("GET", "/v1/tasks", "List the tasks of a stack")
           .parameters(STACK)
           .returnsLarge(StackTasks.class);
+  public static final ApiEndpoint<NoBody, TaskDistribution> GET_TASK_DISTRIBUTION =
+      declare("GET", "/v1/task-distribution", "List the nodes of each replicated service")
+          .returnsLarge(TaskDistribution.class);
+  public static final ApiEndpoint<NoBody, PendingUpdates> GET_UPDATES =
+      declare("GET", "/v1/updates", "Get the pending package updates")
+          .returns(PendingUpdates.class);
   public static final ApiEndpoint<NoBody, NodeTasks> LIST_NODE_TASKS =
       declare("GET", "/v1/node-tasks", "List the tasks of a node")
           .parameters(NODE)

@@ -22,6 +22,9 @@ import org.personalcontainers.core.api.StackTasks.TaskState;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.SwarmNodeId;
+import org.personalcontainers.core.status.TaskDistribution;
 
 /** Lists the tasks of a stack or node. Works only on a swarm manager. */
 public record StackTaskReader(DockerApiClient api) {
@@ -58,6 +61,35 @@ public record StackTaskReader(DockerApiClient api) {
         tasks("node", hosts.keySet(), services(SwarmStackService.STACK_LABEL), hosts).stream()
             .filter(item -> isCurrent(item.task()))
             .toList());
+  }
+
+  public TaskDistribution distribution() throws IOException {
+    Map<String, List<SwarmNodeId>> nodes = new HashMap<>();
+    api.forEach(
+            DockerApiClient.filtered(TaskListReader.KIND, "desired-state", List.of("running")),
+            task -> {
+              if (state(task.at("/Status/State")) == TaskState.RUNNING) {
+                nodes
+                    .computeIfAbsent(task.path("ServiceID").asText(), _ -> new ArrayList<>())
+                    .add(new SwarmNodeId(task.path("NodeID").asText()));
+              }
+            })
+        .orThrow();
+    List<TaskDistribution.Service> services = new ArrayList<>();
+    api.forEach(
+            "/services",
+            json -> {
+              List<SwarmNodeId> own = nodes.getOrDefault(json.path("ID").asText(), List.of());
+              SwarmStackService.parse(json)
+                  .filter(
+                      it ->
+                          !own.isEmpty()
+                              && it.status().replicas().orElse(0) == own.size()
+                              && it.status().rollout() == ServiceStatus.Rollout.STEADY)
+                  .ifPresent(it -> services.add(it.distribution(own)));
+            })
+        .orThrow();
+    return new TaskDistribution(services);
   }
 
   private static boolean isCurrent(Task task) {

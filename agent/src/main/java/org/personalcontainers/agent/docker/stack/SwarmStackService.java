@@ -23,6 +23,8 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
+import org.personalcontainers.core.status.SwarmNodeId;
+import org.personalcontainers.core.status.TaskDistribution;
 import org.personalcontainers.core.status.TaskError;
 
 /** An entry of {@code GET /services} that belongs to a stack. */
@@ -234,18 +236,12 @@ public record SwarmStackService(
   /** Returns the service with the nodes of its running tasks. */
   SwarmStackService withPlacement(TaskSlots slots) {
     JsonNode spec = json.path("Spec");
-    JsonNode placement = spec.at("/TaskTemplate/Placement");
     boolean staysUp =
         status
             .replicas()
             .filter(
                 count -> count > 1 || spec.at("/UpdateConfig/Order").asText().equals("start-first"))
             .isPresent();
-    boolean isLimitedPerNode =
-        placement.path("MaxReplicas").asInt() > 0
-            || spec.at("/EndpointSpec/Ports").findValuesAsText("PublishMode").contains("host");
-    List<String> constraints =
-        placement.path("Constraints").valueStream().map(JsonNode::asText).toList();
     return with(
         status.toBuilder()
             .placement(
@@ -253,8 +249,8 @@ public record SwarmStackService(
                     new ServiceStatus.Placement(
                         slots.nodes(this, true),
                         slots.nodes(this, false),
-                        staysUp && !isLimitedPerNode && !canComplete(),
-                        constraints)))
+                        staysUp && isMovable(),
+                        placementConstraints())))
             .build());
   }
 
@@ -278,5 +274,40 @@ public record SwarmStackService(
 
   private SwarmStackService with(ServiceStatus other) {
     return new SwarmStackService(stack, name, other, json);
+  }
+
+  private boolean isMovable() {
+    return json.at("/Spec/TaskTemplate/Placement/MaxReplicas").asInt() == 0
+        && !json.at("/Spec/EndpointSpec/Ports").findValuesAsText("PublishMode").contains("host")
+        && !canComplete();
+  }
+
+  private List<String> placementConstraints() {
+    return json.at("/Spec/TaskTemplate/Placement/Constraints")
+        .valueStream()
+        .map(JsonNode::asText)
+        .toList();
+  }
+
+  TaskDistribution.Service distribution(List<SwarmNodeId> nodes) {
+    List<String> writable =
+        containerSpec()
+            .path("Mounts")
+            .valueStream()
+            .filter(
+                mount ->
+                    mount.path("Type").asText().equals("bind")
+                        && !mount.path("ReadOnly").asBoolean())
+            .map(mount -> mount.path("Source").asText())
+            .toList();
+    return new TaskDistribution.Service(
+        stack(),
+        name(),
+        status.version(),
+        status.pinnedImage(),
+        nodes,
+        placementConstraints(),
+        isMovable(),
+        writable);
   }
 }

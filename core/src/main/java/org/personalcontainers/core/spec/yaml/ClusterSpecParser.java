@@ -10,6 +10,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FailoverSpec;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.IngressSpec;
+import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.ManagerSelection;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
@@ -47,6 +48,12 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
       KEYS.optionalSection("alerts", AlertsParser.KEYS, ClusterSpec::alerts, AlertsParser.EXAMPLE);
   private static final SpecSection.Nested BACKUP =
       KEYS.optionalSection("backup", BackupParser.KEYS, ClusterSpec::backup, BackupParser.EXAMPLE);
+  private static final SpecSection.Nested MAINTENANCE =
+      KEYS.optionalSection(
+          "maintenance",
+          MaintenanceParser.KEYS,
+          ClusterSpec::maintenance,
+          "{window: \"Sun 04:00\"}");
   static final String STACKS =
       KEYS.collection("stacks", StacksParser.KEYS.byName(), ClusterSpec::stacks);
 
@@ -64,6 +71,8 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
         root.read(INGRESS).map(new IngressParser(context, nodes, networks)::parse);
     Optional<AlertsSpec> alerts = root.readIfPresent(ALERTS).map(new AlertsParser(context)::parse);
     Optional<BackupSpec> backup = root.readIfPresent(BACKUP).flatMap(BackupParser::parse);
+    Optional<MaintenanceSpec> maintenance =
+        root.readIfPresent(MAINTENANCE).map(MaintenanceParser::parse);
     SortedMap<StackName, StackSpec> stacks = new StacksParser(context).parse(root);
     if (!context.isEmpty()) {
       return new ClusterSpecResult.Invalid(context.problems());
@@ -80,6 +89,7 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
             ingress.orElseThrow(),
             alerts,
             backup,
+            maintenance,
             stacks);
     return new ClusterSpecResult.Valid(spec, context.origins());
   }

@@ -72,6 +72,9 @@ record IngressParser(
       KEYS.optionalCollection(
           "wildcards", ValuePrinter.list(), spec -> spec.dns().map(DnsSpec::wildcards));
 
+  private static final SpecSection.Nested DYNAMIC_DNS =
+      KEYS.optionalSection(
+          "dynamic_dns", DynamicDnsParser.KEYS, IngressSpec::dynamicDns, "{enabled: true}");
   private static final SpecSection.Nested INTERNAL =
       KEYS.optionalSection(
           "internal", InternalIngressParser.KEYS, IngressSpec::internal, "{address: 192.168.1.11}");
@@ -96,7 +99,10 @@ record IngressParser(
     Optional<Challenge> challenge = fields.read(CHALLENGE);
     challenge.ifPresent(spec::challenge);
     spec.ca(fields.read(CA));
-    spec.dns(new IngressZonesParser(context, fields).parse(challenge));
+    Optional<DnsSpec> dns = new IngressZonesParser(context, fields).parse(challenge);
+    spec.dns(dns);
+    spec.dynamicDns(
+        fields.readIfPresent(DYNAMIC_DNS).map(it -> new DynamicDnsParser(context, it).parse(dns)));
     spec.internal(fields.readIfPresent(INTERNAL).flatMap(InternalIngressParser::parse));
     fields.read(UI).filter(ui -> ui != Ui.OFF && canServe(ui, domain, fields)).ifPresent(spec::ui);
     return spec.build();

@@ -41,6 +41,8 @@ final class SimJobs {
       case BackgroundJob.AwaitUnused _, BackgroundJob.Backup _ -> new JobStatus.Succeeded("");
       case BackgroundJob.CopyFiles copy -> world.stackFiles().copy(machine, copy.from(), copy.to());
       case BackgroundJob.DeleteFiles(var location) -> world.stackFiles().delete(machine, location);
+      case BackgroundJob.Reboot _, BackgroundJob.UpgradePackages _ ->
+          new JobStatus.Failed("the simulator has no maintenance");
       case BackgroundJob.SetMountServers _ -> new JobStatus.Succeeded("");
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();

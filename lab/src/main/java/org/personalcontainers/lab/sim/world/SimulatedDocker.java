@@ -306,7 +306,8 @@ final class SimulatedDocker implements DockerDaemon {
 
   /** The simulated swarm has no tasks. */
   @Override
-  public DaemonResult replaceTasks(StackName stack, ServiceName service, long version) {
+  public DaemonResult replaceTasks(
+      StackName stack, ServiceName service, long version, boolean spreads) {
     return submitToLeader("update of " + service, _ -> SwarmDecision.done());
   }
 

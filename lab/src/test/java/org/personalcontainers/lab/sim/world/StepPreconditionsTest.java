@@ -118,7 +118,7 @@ class StepPreconditionsTest {
         range("172.20.20.208"),
         new SwarmStep.DeployStack(pi(1), SWARM, BLOG, ContentHash.of(new byte[0])),
         new SwarmStep.RemoveStack(pi(1), SWARM, BLOG),
-        new SwarmStep.ReplaceTasks(pi(1), SWARM, BLOG, new ServiceName("web"), 1),
+        new SwarmStep.ReplaceTasks(pi(1), SWARM, BLOG, new ServiceName("web"), 1, false),
         new SwarmStep.UnpinService(pi(1), SWARM, BLOG, new ServiceName("web")));
   }
 

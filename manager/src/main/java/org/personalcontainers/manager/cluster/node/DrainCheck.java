@@ -8,9 +8,11 @@ import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -31,10 +33,24 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
     SwarmView swarm = context.lastPass().input().swarm().orElseThrow(() -> swarmUnavailable(node));
     DrainCheck drainCheck = new DrainCheck(context.state().spec(), swarm, node);
     drainCheck.check();
-    return Stream.concat(
-            drainCheck.stoppedServiceWarnings(context).stream(),
-            drainCheck.ingressWarning(context).stream())
-        .toList();
+    return drainCheck.warnings(context);
+  }
+
+  /** Lists what a drain interrupts. */
+  public List<PlanResponse.Wait> warnings(ApiContext context) {
+    List<PlanResponse.Wait> warnings = stoppedServiceWarnings(context);
+    ingressWarning(context).ifPresent(warnings::add);
+    BlockLedger blocks = context.state().ledger().blocks();
+    for (BlockVolumeName volume : blocks.heldBy(node)) {
+      warnings.add(
+          new PlanResponse.Wait(
+              PlanResponse.Kind.DEPENDENCY,
+              PlanSubject.Kind.STACK.named(blocks.volume(volume).orElseThrow().stack()),
+              node,
+              "the services that use volume %s are interrupted while it moves".formatted(volume),
+              Optional.empty()));
+    }
+    return warnings;
   }
 
   private static ApiException swarmUnavailable(NodeName node) {
@@ -95,9 +111,14 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
   }
 
   private Optional<PlanResponse.Wait> ingressWarning(ApiContext context) {
+    boolean isLast =
+        others()
+            .filter(this::acceptsTasks)
+            .noneMatch(other -> spec.ingress().isIngressNode(other.hostname()));
     return StackCatalogue.INGRESS_STACKS.stream()
         .filter(stack -> context.state().stacks().get(stack) instanceof DesiredStack.Running)
-        .filter(_ -> spec.ingress().isIngressNode(node) && spec.ingress().vip().isEmpty())
+        .filter(
+            _ -> spec.ingress().isIngressNode(node) && (isLast || spec.ingress().vip().isEmpty()))
         .findFirst()
         .map(
             stack ->
@@ -108,7 +129,9 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
                     "the ingress on %s stops; if your router forwards to it, all sites are unreachable"
                         .formatted(node),
                     Optional.of(
-                        "forward to another node, or to a floating address: pcctl cluster vip ADDRESS")));
+                        isLast
+                            ? "add another node to ingress.nodes in cluster.yml"
+                            : "forward to another node, or to a floating address: pcctl cluster vip ADDRESS")));
   }
 
   private PlanResponse.Wait stopWarning(StackName stack, ServiceName service) {

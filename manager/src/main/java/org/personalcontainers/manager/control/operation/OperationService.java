@@ -108,6 +108,20 @@ public record OperationService(ApiContext context) {
                         latest.isRunning() ? "is running" : "has succeeded"),
                 "to list operations, run: pcctl operation ls");
           }
+          if (latest.task() instanceof OperationTask.MaintainNodes task) {
+            if (!latest.id().equals(id)) {
+              throw ApiException.conflict(
+                  "a later operation has replaced operation " + id,
+                  "to resume that one, run: pcctl operation retry " + latest.id());
+            }
+            checkNoConflict(state, task.scope());
+            return operations
+                .with(latest.withRetry())
+                .withStarted(
+                    task.at(OperationTask.MaintainNodes.Position.startOf(task.position().index())),
+                    request.actor(),
+                    state.ledger().revision());
+          }
           boolean resumable =
               latest.task() instanceof OperationTask.ReplicateVolume task
                   && OperationTask.ReplicateVolume.unfinished(state.ledger(), task.name())

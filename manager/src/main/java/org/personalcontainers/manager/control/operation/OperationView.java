@@ -39,6 +39,8 @@ public record OperationView(Ledger ledger, Plan plan) {
       case OperationTask.ReplicateVolume _ -> OperationList.Kind.REPLICATE_VOLUME;
       case OperationTask.ChangeBricks _ -> OperationList.Kind.CHANGE_BRICKS;
       case OperationTask.SwitchStorageTls _ -> OperationList.Kind.SWITCH_STORAGE_TLS;
+      case OperationTask.MaintainNodes _ -> OperationList.Kind.MAINTAIN_NODES;
+      case OperationTask.Rebalance _ -> OperationList.Kind.REBALANCE;
       case OperationTask.ReplaceNode _ -> OperationList.Kind.REPLACE_NODE;
       case OperationTask.RecoverCluster _ -> OperationList.Kind.RECOVER_CLUSTER;
       case OperationTask.Backup(var action, _) ->

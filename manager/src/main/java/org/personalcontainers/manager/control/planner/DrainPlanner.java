@@ -74,7 +74,7 @@ record DrainPlanner(PlanningInput input, SwarmView view, SwarmNode member, PlanB
       builder.add(
           subject(),
           new SwarmStep.ReplaceTasks(
-              view.via(), view.cluster().id(), stack, name, service.version()));
+              view.via(), view.cluster().id(), stack, name, service.version(), false));
       return true;
     }
     return false;

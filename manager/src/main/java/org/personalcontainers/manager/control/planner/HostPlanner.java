@@ -94,7 +94,8 @@ final class HostPlanner implements ResourcePlanner {
     boolean hasIngress =
         StackCatalogue.INGRESS_STACKS.stream()
             .anyMatch(name -> input.stacks().get(name) instanceof DesiredStack.Running);
-    Optional<FloatingAddress> desired = FloatingAddress.of(input.spec(), node, hasIngress);
+    Optional<FloatingAddress> desired =
+        FloatingAddress.of(input.spec(), node, hasIngress).filter(_ -> !input.drains(node));
     if (!observed.vip().map(HostStatus.Vip::config).equals(desired)
         || observed.vip().filter(it -> !it.running()).isPresent()) {
       builder.add(

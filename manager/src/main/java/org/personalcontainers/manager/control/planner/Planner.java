@@ -35,6 +35,7 @@ public final class Planner {
           new StackPlanner(),
           NamedVolumePlanner::plan,
           BackupPlanner::plan,
+          MaintenancePlanner::plan,
           new VolumeDeletionPlanner(),
           new GlusterPlanner(),
           new LocalVolumePlanner(),

@@ -86,7 +86,7 @@ final class SwarmNodePlanner implements ResourcePlanner {
           addressMismatch(view, node, member, address));
     }
     Availability availability =
-        node.availability() == Availability.DRAIN
+        input.drains(node.name())
             ? new DrainPlanner(input, view, member, builder).plan()
             : node.availability();
     if (member.availability() != availability) {

@@ -48,10 +48,12 @@ final class HealthChecks {
           new CertificateHealthCheck(),
           new IngressHealthCheck(),
           new RequestPathHealthCheck(),
+          new DynamicDnsHealthCheck(),
 
           // Backups and alerts
           new BackupHealthCheck(),
           new AlertHealthCheck(),
+          new MaintenanceHealthCheck(),
 
           // Reconciliation
           new SwarmHealthCheck(),

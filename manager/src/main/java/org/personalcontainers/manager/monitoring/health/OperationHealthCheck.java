@@ -33,11 +33,12 @@ final class OperationHealthCheck implements HealthCheck {
 
   private static void check(Operation failed, HealthInput input, FindingCollector findings) {
     boolean required =
-        input.plan().waiting().stream()
-            .anyMatch(
-                item ->
-                    item.reason() instanceof Reason.NeedsOperator needs
-                        && needs.retry().equals(Optional.of(failed.id())));
+        failed.task() instanceof OperationTask.MaintainNodes
+            || input.plan().waiting().stream()
+                .anyMatch(
+                    item ->
+                        item.reason() instanceof Reason.NeedsOperator needs
+                            && needs.retry().equals(Optional.of(failed.id())));
     if (required
         || failed.finishedAt().filter(input.now().minus(INFO_DURATION)::isBefore).isPresent()) {
       findings.add(

@@ -52,6 +52,6 @@ final class VersionHealthCheck implements HealthCheck {
         overdue ? Severity.WARNING : Severity.INFO,
         EventSubject.CLUSTER,
         "The nodes run different versions of Personal Containers: " + versions + ".",
-        "Upgrade personal-containers-agent and personal-containers-manager to the newest version, one node at a time.");
+        "Run: pcctl cluster upgrade");
   }
 }

@@ -126,7 +126,9 @@ public final class BackupController {
             .noneMatch(
                 other ->
                     !(other.task() instanceof OperationTask.Backup)
-                        && other.task().scope().overlaps(operation.task().scope()));
+                        && (other.task().scope().overlaps(operation.task().scope())
+                            || (other.task() instanceof OperationTask.MaintainNodes task
+                                && task.drains())));
   }
 
   private void schedule(ClusterState state, BackupSpec spec) throws InterruptedException {

@@ -367,7 +367,7 @@ public record BackupService(ApiContext context) {
   }
 
   /** Adds an operation for each action, unless an equal one is waiting. */
-  static ClusterState enqueue(
+  public static ClusterState enqueue(
       ClusterState state, List<BackupAction> actions, String actor, Instant now) {
     ClusterState next = state;
     for (BackupAction action : actions) {

@@ -26,7 +26,8 @@ public final class NodeYamlEditor {
   private static final Pattern NODES = Pattern.compile("nodes:\\s*(#.*)?");
 
   /** The sections that commands change, that can name a node, or that depend on the nodes. */
-  private static final List<String> SECTIONS = List.of("backup", "ingress", "managers", "storage");
+  private static final List<String> SECTIONS =
+      List.of("backup", "ingress", "maintenance", "managers", "storage");
 
   private static final Pattern STORAGE_IN_BRACES = Pattern.compile("storage:\\s*\\{\\s*");
 

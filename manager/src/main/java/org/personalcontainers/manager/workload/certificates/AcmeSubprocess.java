@@ -6,8 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.personalcontainers.core.acme.AcmeRequest;
 import org.personalcontainers.core.acme.AcmeResponse;
+import org.personalcontainers.core.acme.AddressUpdate;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
@@ -67,6 +70,26 @@ public final class AcmeSubprocess implements AcmeGateway {
       case CommandRunner.Exited(_, String stdout, String stderr) -> parse(stdout, stderr.strip());
       case CommandRunner.Failed failed ->
           new AcmeResponse.Inconclusive("the ACME client failed: " + failed.reason());
+    };
+  }
+
+  /** The DNS clients are in the same jars. */
+  public AddressUpdate.Result updateRecords(AddressUpdate request) {
+    var result =
+        new ProcessCommandRunner(javaCommand())
+            .run(
+                TIMEOUT,
+                List.of("org.personalcontainers.acme.dns.AddressUpdater"),
+                JsonCodec.of(AddressUpdate.class).writePretty(request));
+    return switch (result) {
+      case CommandRunner.Exited(int status, String json, _) when status == 0 ->
+          JsonCodec.of(AddressUpdate.Result.class).read(json.getBytes(StandardCharsets.UTF_8));
+      case CommandRunner.Exited exited ->
+          new AddressUpdate.Result(
+              new TreeMap<>(),
+              Optional.of("the DNS client exited with status " + exited.exitCode()));
+      case CommandRunner.Failed failed ->
+          new AddressUpdate.Result(new TreeMap<>(), Optional.of(failed.reason()));
     };
   }
 

@@ -202,7 +202,7 @@ public record StackImport(
                       .find(secret)
                       .flatMap(SecretRepository.StoredSecret::record);
               boolean isShared =
-                  state.spec().alertSecrets().contains(secret)
+                  state.spec().notifiesWith(secret)
                       || state.stacks().keySet().stream()
                           .filter(other -> !other.equals(name))
                           .flatMap(

@@ -144,7 +144,7 @@ public record StackAuthorizer(
 
   private boolean canUse(SecretName secret, List<StackName> usedBy) {
     return usedBy.stream().allMatch(this::isOwn)
-        && !state.spec().alertSecrets().contains(secret)
+        && !state.spec().notifiesWith(secret)
         && state.spec().ingress().dns().stream().allMatch(dns -> dns.zonesUsing(secret).isEmpty());
   }
 

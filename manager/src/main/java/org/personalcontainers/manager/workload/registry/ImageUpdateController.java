@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.EventType;
@@ -23,6 +24,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.UpdatePolicy;
+import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
@@ -50,6 +52,7 @@ public final class ImageUpdateController {
   private final ApiContext context;
 
   private final RandomGenerator random;
+  private final BooleanSupplier isQuiet;
   private final Map<StackName, Watched> stacks = new HashMap<>();
   private long term = -1;
 
@@ -71,7 +74,9 @@ public final class ImageUpdateController {
     }
   }
 
-  public ImageUpdateController(ApiContext context, RandomGenerator random) {
+  public ImageUpdateController(
+      ApiContext context, RandomGenerator random, BooleanSupplier isQuiet) {
+    this.isQuiet = isQuiet;
     this.context = context;
 
     this.random = random;
@@ -173,6 +178,15 @@ public final class ImageUpdateController {
           || check.target.policy() == UpdatePolicy.NOTIFY
           || updater.isRolledBack(update.get())) {
         report(updater, check, update);
+      } else if (postponement().isPresent()) {
+        report(updater, check, update);
+        check.failures = 0;
+        check.due =
+            Collections.min(
+                List.of(
+                    context.clock().instant().plus(check.interval),
+                    postponement().orElse(Instant.MIN)));
+        return;
       } else {
         updater.deploy(
             check.services.stream()
@@ -188,6 +202,15 @@ public final class ImageUpdateController {
         reportFailure(updater.name(), check, e.error().message() + "; " + e.error().remedy());
       }
     }
+  }
+
+  /** Returns when to try again, if there is a maintenance window and no update can start now. */
+  private Optional<Instant> postponement() {
+    MaintenanceSpec spec = context.state().spec().maintenanceOrDefault();
+    Instant now = context.clock().instant();
+    return spec.openSince(now).isEmpty()
+        ? spec.next(now)
+        : Optional.of(now.plus(Duration.ofMinutes(5))).filter(_ -> !isQuiet.getAsBoolean());
   }
 
   private void report(ImageUpdater updater, Check check, Optional<ImageReference> update) {

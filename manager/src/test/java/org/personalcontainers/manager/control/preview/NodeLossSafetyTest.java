@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
@@ -19,6 +22,7 @@ import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
@@ -28,13 +32,16 @@ import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
+import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.manager.control.planner.Planner;
 
 class NodeLossSafetyTest {
   private static final NodeName PI1 = new NodeName("pi1");
@@ -200,5 +207,53 @@ class NodeLossSafetyTest {
   private static NodeStatus withHeals(NodeStatus status, Fact<Integer> heals) {
     return status.withVolumes(
         Fact.known(HealFixtures.withPendingHeals(heals, status.volumes().ifKnown().orElseThrow())));
+  }
+
+  @Test
+  void rebootsOnceAndOnlyWithoutPendingHeals() {
+    assertEquals(1, plannedReboots("before", Fact.known(0)));
+    assertEquals(0, plannedReboots("after", Fact.known(0)));
+    assertEquals(0, plannedReboots("before", Fact.known(1)));
+    assertEquals(0, plannedReboots("before", Fact.unknown("still counting")));
+  }
+
+  private int plannedReboots(String bootId, Fact<Integer> heals) {
+    String json =
+        "{\"memory\": 1024, \"disks\": {}, \"readOnly\": [], \"addresses\": {}, \"bootId\": \"%s\"}"
+            .formatted(bootId);
+    MachineStatus machine =
+        JsonCodec.of(MachineStatus.class).read(json.getBytes(StandardCharsets.UTF_8));
+    PlanningInput base =
+        withStatuses(
+            converged,
+            status ->
+                withHeals(status, heals).toBuilder()
+                    .machine(Fact.known(machine))
+                    .cluster(
+                        status
+                            .cluster()
+                            .map(
+                                swarm ->
+                                    swarm.withNode(
+                                        converged
+                                            .member(PI2)
+                                            .orElseThrow()
+                                            .withAvailability(Availability.DRAIN))))
+                    .build());
+    var task =
+        new MaintainNodes(
+            MaintainNodes.Work.REBOOT,
+            Optional.empty(),
+            1,
+            List.of(),
+            List.of(PI2),
+            new MaintainNodes.Position(0, MaintainNodes.Phase.REBOOT, Optional.of("before")));
+    PlanningInput input =
+        new PlanningInput(
+            base.spec(),
+            base.observations(),
+            base.ledger().with(Operations.NONE.withStarted(task, "anna", 1)));
+    return new Planner()
+        .plan(input).steps().stream().filter(HostStep.StartJob.class::isInstance).toList().size();
   }
 }

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.EventType;
@@ -17,11 +19,14 @@ import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.TimeZoneName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 
@@ -34,10 +39,11 @@ class ImageUpdateControllerTest {
   private ImageUpdateController controller = newLeader();
   private RegistryResponse newest = latest("blog:1.0.1", "a");
   private int checks;
+  private boolean quiet = true;
 
   private ImageUpdateController newLeader() {
     fixture.setRegistryGateway(this::respond);
-    return new ImageUpdateController(fixture.context(), new Random(1));
+    return new ImageUpdateController(fixture.context(), new Random(1), () -> quiet);
   }
 
   private RegistryResponse respond(NodeSpec node, RegistryRequest request) {
@@ -188,5 +194,31 @@ class ImageUpdateControllerTest {
     assertEquals(3, checks);
     assertEquals(1, count(EventType.IMAGE_CHECK_FAILED));
     assertTrue(updates().getFirst().error().orElseThrow().contains("rate limit"));
+  }
+
+  @Test
+  void waitsForTheWindowAndAHealthyCluster() throws InterruptedException {
+    deploy("patch");
+    int hour = fixture.context().clock().instant().atZone(ZoneOffset.UTC).plusHours(2).getHour();
+    var settings =
+        new MaintenanceSpec(
+            Optional.of(new MaintenanceSpec.Window(hour + ":00")), TimeZoneName.UTC, true);
+    fixture
+        .context()
+        .change(
+            state ->
+                new StateChangeRequest.Proposal.Accepted(
+                    state.withSpec(state.spec().toBuilder().maintenance(settings).build())));
+    check();
+    assertEquals(2, updates().size());
+
+    quiet = false;
+    fixture.advanceClock(Duration.ofHours(2));
+    check();
+    assertEquals(0, count(EventType.IMAGE_UPDATED));
+
+    quiet = true;
+    check();
+    assertEquals(1, count(EventType.IMAGE_UPDATED));
   }
 }

@@ -1,0 +1,25 @@
+package org.personalcontainers.core.acme;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.status.DnsRecordState;
+
+/**
+ * A request to point the address records of one zone to an address.
+ *
+ * @param adopted the names that the cluster may change although it did not create them
+ */
+public record AddressUpdate(
+    SolverConfig.Dns zone,
+    ClusterName owner,
+    IpAddress address,
+    List<DomainName> names,
+    List<DomainName> adopted) {
+
+  /** The response. It omits the names that an error has left unchecked. */
+  public record Result(SortedMap<DomainName, DnsRecordState> names, Optional<String> error) {}
+}

@@ -1,0 +1,186 @@
+package org.personalcontainers.manager.cluster.maintenance;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.MaintenanceStatus;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.image.RegistryRequest;
+import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.json.PendingUpdates;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationScope;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
+import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.status.SwarmNodeId;
+import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.control.operation.OperationService;
+import org.personalcontainers.manager.control.reconciler.ReconcilePass;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.monitoring.health.MaintenanceRecord;
+import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+
+/**
+ * Starts the maintenance that needs no user: OS updates in the window, rebalancing and image
+ * pruning.
+ */
+public final class MaintenanceScheduler {
+  public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  private static final RequestContext REQUEST =
+      RequestContext.of(new Caller("maintenance", UserRole.ADMIN, "local"));
+  private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
+
+  /** A node that has returned gets replicas only after this time, because it may fail again. */
+  private static final Duration STABLE_TIME = Duration.ofMinutes(1);
+
+  private static final Duration REBALANCE_TIMEOUT = Duration.ofHours(1);
+
+  /** Registries limit the number of requests, so a futile attempt is not repeated soon. */
+  private static final Duration PRUNE_INTERVAL = Duration.ofHours(6);
+
+  private static final int PRUNE_ABOVE_PERCENT = 75;
+
+  private final ApiContext context;
+  private final MaintenanceService service;
+  private final Map<NodeName, Instant> nextPrune = new HashMap<>();
+  private List<SwarmNodeId> active = List.of();
+  private Instant nextCheck = Instant.MAX;
+  private Instant nextRebalance = Instant.MAX;
+
+  public MaintenanceScheduler(MaintenanceService service) {
+    this.context = service.context();
+    this.service = service;
+  }
+
+  public void runPass() throws InterruptedException {
+    PlanningInput input = context.cluster().lastPass().map(ReconcilePass::input).orElse(null);
+    if (input == null) {
+      active = List.of();
+      return;
+    }
+    Instant now = context.clock().instant();
+    List<SwarmNodeId> current = Rebalancer.activeNodes(input).stream().map(SwarmNode::id).toList();
+    if (!active.containsAll(current)) {
+      nextRebalance = now.plus(STABLE_TIME);
+      nextCheck = nextRebalance;
+    }
+    active = current;
+    if (isMoving(input, now)) {
+      nextCheck = now;
+      return;
+    }
+    if (input.spec().maintenanceOrDefault().prune()) {
+      input.spec().nodes().values().forEach(node -> prune(input, node, now));
+    }
+    MaintenanceRecord last = MaintenanceRecord.DOCUMENT.read(context.cluster().documents());
+    Optional<Instant> window =
+        input.spec().maintenanceOrDefault().openSince(now).filter(last.lastWindow()::isBefore);
+    if (window.isPresent() && !input.spec().isPaused() && service.isQuiet()) {
+      service.start(
+          REQUEST,
+          new MaintenanceStatus.Request(
+              MaintainNodes.Work.UPGRADE_OS, Optional.empty(), Optional.empty(), false));
+      save(new MaintenanceRecord(window.get(), last.updates(), last.concentrated()));
+    } else if (now.isAfter(nextRebalance)
+        && input.spec().nodes().keySet().stream()
+            .allMatch(node -> input.member(node).isPresent())) {
+      for (OperationTask task : Rebalancer.load(context).plan(false)) {
+        new OperationService(context).start(REQUEST, task);
+      }
+      nextRebalance = Instant.MAX;
+    } else if (now.isAfter(nextCheck) && input.swarm().isPresent()) {
+      SortedMap<NodeName, PendingUpdates> updates = new TreeMap<>(service.status().updates());
+      updates.values().removeIf(it -> it.packages() == 0 && !it.rebootRequired());
+      save(
+          new MaintenanceRecord(
+              last.lastWindow(), updates, Rebalancer.load(context).concentrated()));
+      nextCheck = now.plus(CHECK_INTERVAL);
+    }
+  }
+
+  private boolean isMoving(PlanningInput input, Instant now) throws InterruptedException {
+    for (Operation operation : input.ledger().operations().running()) {
+      if (operation.task() instanceof OperationTask.Rebalance) {
+        if (operation.startedAt().orElse(now).plus(REBALANCE_TIMEOUT).isBefore(now)) {
+          new OperationService(context).cancel(REQUEST, operation.id());
+        }
+        return true;
+      }
+    }
+    return input.ledger().operations().conflictWith(new OperationScope.OfEachNode()).isPresent();
+  }
+
+  private void save(MaintenanceRecord next) {
+    MaintenanceRecord.DOCUMENT.write(context.cluster().documents(), next).ifPresent(context::write);
+  }
+
+  private void prune(PlanningInput input, NodeSpec node, Instant now) {
+    var running = input.swarm().flatMap(view -> view.cluster().stacks().ifKnown());
+    if (running.isEmpty()
+        || now.isBefore(nextPrune.getOrDefault(node.name(), now))
+        || !isFilling(input, node.name())) {
+      return;
+    }
+    StackRepository stacks = StackRepository.of(context);
+    Stream<ImageReference> stored =
+        context.state().stacks().keySet().stream()
+            .flatMap(
+                name ->
+                    Stream.concat(stacks.revisions(name).stream(), stacks.pending(name).stream()))
+            .flatMap(revision -> revision.images().values().stream())
+            .flatMap(image -> ImageReference.parse(image).stream());
+    Stream<ImageReference> deployed =
+        running.get().values().stream()
+            .flatMap(stack -> stack.services().values().stream())
+            .flatMap(it -> it.pinnedImage().stream());
+    var request =
+        new RegistryRequest.Prune(
+            Stream.concat(stored, deployed).distinct().toList(),
+            RegistryLoginRecord.credentials(context.cluster().documents()));
+    if (context
+                .agents()
+                .trySend(node, AgentEndpoints.QUERY_REGISTRY.call(request), Duration.ofMinutes(2))
+                .orElse(null)
+            instanceof RegistryResponse.Pruned(int images)
+        && images > 0) {
+      context.recordEvent(
+          REQUEST,
+          EventType.IMAGES_PRUNED,
+          EventSubject.node(node.name()),
+          "deleted %d unused %s on %s"
+              .formatted(images, images == 1 ? "image" : "images", node.name()));
+    } else {
+      nextPrune.put(node.name(), now.plus(PRUNE_INTERVAL));
+    }
+  }
+
+  private static boolean isFilling(PlanningInput input, NodeName node) {
+    return Stream.of("/var/lib/docker", "/var/lib/containerd")
+        .flatMap(
+            path ->
+                input
+                    .status(node)
+                    .flatMap(status -> status.machine().ifKnown())
+                    .map(machine -> machine.disks().get(new HostPath(path)))
+                    .stream())
+        .anyMatch(disk -> disk.used() > PRUNE_ABOVE_PERCENT);
+  }
+}

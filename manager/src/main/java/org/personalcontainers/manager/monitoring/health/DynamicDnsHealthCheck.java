@@ -1,0 +1,38 @@
+package org.personalcontainers.manager.monitoring.health;
+
+import org.personalcontainers.core.api.DynamicDnsStatus;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.status.DnsRecordState;
+import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
+
+/** Reports DNS records that do not follow the public address. */
+final class DynamicDnsHealthCheck implements HealthCheck {
+  @Override
+  public void check(HealthInput input, FindingCollector findings) {
+    DynamicDnsStatus status = DynamicDnsController.STATUS.read(input.documents());
+    if (!status.errors().isEmpty()) {
+      findings.add(
+          FindingCode.DYNAMIC_DNS_FAILED,
+          Severity.WARNING,
+          EventSubject.CLUSTER,
+          "The DNS records may be outdated: " + String.join("; ", status.errors()) + ".",
+          "Check the internet connection, and ingress.dynamic_dns and its secrets in cluster.yml.");
+    }
+    status.names().entrySet().stream()
+        .filter(it -> it.getValue() == DnsRecordState.NOT_OWNED)
+        .map(it -> it.getKey().value())
+        .reduce((list, next) -> list + ", " + next)
+        .ifPresent(
+            names ->
+                findings.add(
+                    FindingCode.DNS_RECORD_NOT_OWNED,
+                    Severity.INFO,
+                    EventSubject.CLUSTER,
+                    "The cluster did not create the DNS records of %s, so it does not update them."
+                        .formatted(names),
+                    "To hand them over, add this to ingress.dynamic_dns in cluster.yml: adopt: [%s]"
+                        .formatted(names)));
+  }
+}

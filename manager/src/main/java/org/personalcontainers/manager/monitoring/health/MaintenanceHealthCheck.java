@@ -1,0 +1,53 @@
+package org.personalcontainers.manager.monitoring.health;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.json.PendingUpdates;
+
+/** Reports pending updates and reboots, and replicas that share one node. */
+final class MaintenanceHealthCheck implements HealthCheck {
+  @Override
+  public void check(HealthInput input, FindingCollector findings) {
+    if (input.cluster().maintenance().isPresent()) {
+      return;
+    }
+    MaintenanceRecord found = MaintenanceRecord.DOCUMENT.read(input.documents());
+    nodes(found, it -> it.packages() > 0)
+        .ifPresent(
+            nodes ->
+                findings.add(
+                    FindingCode.UPDATES_AVAILABLE,
+                    Severity.INFO,
+                    EventSubject.CLUSTER,
+                    "Package updates are available for " + nodes + ".",
+                    "To install them on one node at a time, run: pcctl cluster upgrade --os"));
+    nodes(found, PendingUpdates::rebootRequired)
+        .ifPresent(
+            nodes ->
+                findings.add(
+                    FindingCode.REBOOT_REQUIRED,
+                    Severity.INFO,
+                    EventSubject.CLUSTER,
+                    "Installed updates need a reboot of " + nodes + ".",
+                    "Run: pcctl node reboot NODE"));
+    for (String service : found.concentrated()) {
+      findings.add(
+          FindingCode.REPLICAS_ON_ONE_NODE,
+          Severity.INFO,
+          EventSubject.Kind.SERVICE.named(service),
+          "All replicas of service %s are on one node, and would fail together.".formatted(service),
+          "Check that every node can get its image, then run: pcctl cluster rebalance");
+    }
+  }
+
+  private static Optional<String> nodes(
+      MaintenanceRecord found, Predicate<PendingUpdates> matches) {
+    return found.updates().entrySet().stream()
+        .filter(it -> matches.test(it.getValue()))
+        .map(it -> it.getKey().value())
+        .reduce((list, next) -> list + ", " + next);
+  }
+}
