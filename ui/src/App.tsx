@@ -10,6 +10,7 @@ import {
   Server,
   Settings,
   Sun,
+  Wrench,
 } from "lucide-preact";
 import { ErrorBoundary, LocationProvider, Route, Router, useLocation } from "preact-iso";
 import { useEffect, useErrorBoundary } from "preact/hooks";
@@ -32,6 +33,7 @@ import { duration } from "./format";
 import { BackupsPage } from "./pages/BackupsPage";
 import { DeployPage } from "./pages/deploy/DeployPage";
 import { LoginPage } from "./pages/LoginPage";
+import { MaintenancePage } from "./pages/MaintenancePage";
 import { NodePage } from "./pages/NodePage";
 import { NodesPage } from "./pages/NodesPage";
 import { OverviewPage } from "./pages/OverviewPage";
@@ -48,6 +50,7 @@ const NAVIGATION = [
   { name: "Deploy", href: "/deploy", icon: Rocket },
   { name: "Storage", href: "/storage", icon: Database },
   { name: "Backups", href: "/backups", icon: Archive },
+  { name: "Maintenance", href: "/maintenance", icon: Wrench },
   { name: "Settings", href: "/settings", icon: Settings },
 ];
 
@@ -201,6 +204,7 @@ function Shell() {
               <Route path="/deploy/:tab?/:entry?" component={DeployPage} />
               <Route path="/storage" component={StoragePage} />
               <Route path="/backups" component={BackupsPage} />
+              <Route path="/maintenance" component={MaintenancePage} />
               <Route path="/settings/:tab?" component={SettingsPage} />
               <Route default component={NotFoundPage} />
             </Router>

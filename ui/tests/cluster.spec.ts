@@ -330,6 +330,7 @@ test("lets a viewer change nothing", async ({ page }) => {
     `/stacks/${APP}/terminal`,
     "/deploy",
     "/storage",
+    "/maintenance",
     "/settings",
     "/settings/certificates",
     "/settings/secrets",
@@ -407,6 +408,23 @@ test("sets and removes the floating address", async ({ page }) => {
   await checkScreen(page, "floating-address");
   on("pi1", "pcctl", "cluster", "vip", "none", "--yes");
   await expect(page.getByText(`${address} is on`)).toBeHidden(SLOW);
+});
+
+test("sets a maintenance window and plans a reboot", async ({ page }) => {
+  const start = `${(new Date().getUTCHours() + 12) % 24}:00`;
+  await logIn(page);
+  await link(page, "Maintenance").click();
+  await button(page, "Set window").click(SLOW);
+  await dialog(page).getByLabel("Start").fill(start);
+  await dialog(page).getByLabel("Time zone").fill("UTC");
+  await press(page, "Show plan");
+  await press(page, "Apply");
+  await expect(page.getByText(`${start} (UTC), next in`)).toBeVisible(SLOW);
+  await checkScreen(page, "maintenance");
+  await button(page, "Reboot all").click();
+  await dialog(page).getByLabel("Accept the current findings").check();
+  await press(page, "Show plan");
+  await expect(dialog(page)).toContainText("This will reboot all nodes.", SLOW);
 });
 
 test("sets up backups, and downloads and restores a file", async ({ page }) => {

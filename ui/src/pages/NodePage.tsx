@@ -20,6 +20,7 @@ import { optionsOf, type Values } from "../components/fields";
 import { SpecPlan, specChange } from "../components/plans";
 import { nodeMetrics, UsageCharts } from "../components/usage";
 import { bytes, keyValues, pcctl, printable, sentence, withoutDigest } from "../format";
+import { reboot } from "./MaintenancePage";
 import { Labels } from "./NodesPage";
 
 type Node = Schemas["ClusterStatus.Node"];
@@ -140,6 +141,9 @@ function NodeActions({ node: { name, availability } }: { node: Node }) {
       </Button>
       <ActionButton needs="admin" action={() => setAvailability(name, verb)}>
         {verb === "drain" ? "Drain" : "Activate"}
+      </ActionButton>
+      <ActionButton needs="admin" action={() => reboot(name)}>
+        Reboot
       </ActionButton>
       <ActionButton needs="admin" action={() => replace(name, successors)} disabled={!successors.length}>
         Replace

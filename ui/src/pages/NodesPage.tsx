@@ -1,7 +1,8 @@
-import { api } from "../api/client";
+import { api, data } from "../api/client";
 import { status } from "../api/live";
+import { refresh, useQuery } from "../api/useQuery";
 import { type Action, ActionButton } from "../components/actions";
-import { Card, Command, Meter, Page, Table, Tag } from "../components/basics";
+import { Card, Command, Meter, Notice, Page, State, Table, Tag } from "../components/basics";
 import { NodeState, PendingDecisions, sortedNodes, usageOf } from "../components/cluster";
 import { specChange } from "../components/plans";
 import { nodeMetrics } from "../components/usage";
@@ -44,6 +45,35 @@ const setVip = (current = ""): Action => ({
     api.PUT("/v1/spec/vip", { params: { query }, body: { address: address?.trim() || undefined } }),
   ),
 });
+
+function DynamicDns() {
+  const dns = useQuery(() => data(api.GET("/v1/dynamic-dns")), refresh.onStatus).value;
+  if (!dns) return null;
+  return (
+    <Card title="Dynamic DNS">
+      {dns.errors.map((error) => (
+        <Notice tone="warning" title={printable(error)} />
+      ))}
+      {dns.address ? (
+        <p>
+          The public address is <strong>{dns.address}</strong>.
+        </p>
+      ) : (
+        <p class="muted">
+          To keep your domains at a public address that changes, add <code>ingress.dynamic_dns</code> to
+          cluster.yml under Settings.
+        </p>
+      )}
+      <Table
+        rows={Object.entries(dns.names)}
+        columns={{
+          Domain: ([name]) => name,
+          Record: ([, state]) => <State value={state} tone={state === "current" ? "good" : "neutral"} />,
+        }}
+      />
+    </Card>
+  );
+}
 
 export function NodesPage() {
   const { leader, vip } = status.value!;
@@ -88,6 +118,7 @@ export function NodesPage() {
           A floating address moves to another node when its node fails. Forward your router's ports to it.
         </p>
       </Card>
+      <DynamicDns />
       <Card title="Add a node">
         <p class="muted">
           Install the machine over SSH. It joins when it boots, or is listed here if it needs an admission.
