@@ -130,6 +130,13 @@ restores:
 
 floating-address:
   - FloatingAddressOnNodesTest
+  - UnattendedNodeTest
+
+reboots:
+  - RollingRebootTest
+
+upgrades:
+  - RollingUpgradeTest
 
 drills-restarts:
   - drill kill-processes --lab shared

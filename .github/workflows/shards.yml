@@ -34,6 +34,8 @@ jobs:
           - backups
           - restores
           - floating-address
+          - reboots
+          - upgrades
           - drills-restarts
           - drills-managers
           - drills-storage

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.lab.cluster.CommitLog.Writer;
 import org.personalcontainers.lab.real.Await;
@@ -180,6 +181,15 @@ public final class DatabaseStack implements AutoCloseable {
         throw new LabException(writer.database() + " on " + node(writer) + " was interrupted");
       }
     }
+  }
+
+  /** Returns the time without a commit before each restart. */
+  public List<Duration> interruptions(Database database) {
+    List<Writer> writers = log.writers(database.toString());
+    return IntStream.range(1, writers.size())
+        .mapToObj(
+            i -> Duration.ofNanos(writers.get(i).firstNanos() - writers.get(i - 1).lastNanos()))
+        .toList();
   }
 
   public RealNode node(Writer writer) {

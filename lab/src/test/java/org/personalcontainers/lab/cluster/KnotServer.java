@@ -140,4 +140,19 @@ public record KnotServer(ServiceContainers.Service container) {
         "the name server to start",
         () -> knotc("zone-status", ZONE).getExitCode() == 0);
   }
+
+  /** Returns the address records of exactly this name. */
+  public List<String> addresses(String name) {
+    return Pattern.compile(" A (\\S+)")
+        .matcher(knotc("zone-read", ZONE, name + ".", "A").getStdout())
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+
+  public void removeWildcard() {
+    knotcChecked("zone-begin", ZONE);
+    knotcChecked("zone-unset", ZONE, "*", "A");
+    knotcChecked("zone-commit", ZONE);
+  }
 }

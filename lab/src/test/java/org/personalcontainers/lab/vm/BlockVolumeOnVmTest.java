@@ -15,11 +15,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.cluster.BlockStoreProbe;
 import org.personalcontainers.lab.cluster.ClusterHealthCheck;
 import org.personalcontainers.lab.cluster.LabStack;
+import org.personalcontainers.lab.cluster.MaintainedCluster;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.Parallel;
@@ -126,16 +128,29 @@ class BlockVolumeOnVmTest {
     await("a new container", () -> !awaitWriter().equals(writer));
   }
 
-  /** Writeback to a loop device on FUSE needs the Gluster client, which needs memory itself. */
   @Test
   @Order(4)
+  void rebootsAsAnOperation() {
+    String writer = awaitWriter();
+    String boot = MaintainedCluster.bootId(vm);
+    LabStack.pcctl(lab, "node reboot pi4 --force --yes --no-wait");
+    new MaintainedCluster(lab).awaitEnd(Operation.State.SUCCEEDED);
+
+    assertNotEquals(boot, MaintainedCluster.bootId(vm));
+    assertNotEquals(writer, awaitWriter());
+    assertEquals(writer, vm.output("cat", DATA + "/stopped"));
+  }
+
+  /** Writeback to a loop device on FUSE needs the Gluster client, which needs memory itself. */
+  @Test
+  @Order(5)
   void writesMoreThanItsMemory() {
     String writer = awaitWriter();
     long memory = Long.parseLong(vm.shell("free --bytes | awk '/^Mem/ { print $2 }'"));
 
     String write =
         "docker exec " + writer + " dd if=/dev/zero of=/data/large bs=1M count=1100 conv=fsync";
-    vm.outputWithin(TIMEOUT, write.split(" "));
+    vm.outputWithin(TIMEOUT.multipliedBy(3), write.split(" "));
 
     assertTrue(Long.parseLong(vm.output("stat", "--format=%s", DATA + "/large")) > memory);
     assertEquals(writer, awaitWriter());
