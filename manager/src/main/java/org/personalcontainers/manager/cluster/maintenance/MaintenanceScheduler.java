@@ -22,6 +22,7 @@ import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -77,7 +78,20 @@ public final class MaintenanceScheduler {
       return;
     }
     Instant now = context.clock().instant();
-    List<SwarmNodeId> current = Rebalancer.activeNodes(input).stream().map(SwarmNode::id).toList();
+    // An election or a slow agent moves no task, so it must not count as the return of a node.
+    List<SwarmNodeId> current =
+        input
+            .swarm()
+            .map(
+                view ->
+                    view.cluster().nodes().values().stream()
+                        .filter(
+                            node ->
+                                node.state() != SwarmNode.State.DOWN
+                                    && node.availability() == Availability.ACTIVE)
+                        .map(SwarmNode::id)
+                        .toList())
+            .orElse(active);
     if (!active.containsAll(current)) {
       nextRebalance = now.plus(STABLE_TIME);
       nextCheck = nextRebalance;

@@ -57,7 +57,7 @@ record Rebalancer(
                     .noneMatch(RegistryResponse.Failed.class::isInstance));
   }
 
-  static List<SwarmNode> activeNodes(PlanningInput input) {
+  private List<SwarmNode> activeNodes() {
     return input.statuses().keySet().stream()
         .filter(node -> !input.drains(node))
         .flatMap(node -> input.member(node).stream())
@@ -75,7 +75,7 @@ record Rebalancer(
             && service.binds().stream().allMatch(this::isReplicated)
             && input.stacks().get(service.stack()) instanceof DesiredStack.Running stack
             && stack.hasPassed();
-    return activeNodes(input).stream()
+    return activeNodes().stream()
         .filter(node -> movable && constraints.areDecidable(node) && constraints.allow(node))
         .map(SwarmNode::id)
         .toList();
