@@ -26,7 +26,7 @@ public final class SessionCookie {
     return FORMAT.formatted("", 0);
   }
 
-  static Optional<String> secret(ServerRequest request) {
+  public static Optional<String> secret(ServerRequest request) {
     return request
         .header("Cookie")
         .flatMap(all -> PATTERN.matcher(all).results().findFirst())

@@ -18,6 +18,7 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.access.PasswordHasher;
+import org.personalcontainers.manager.access.SessionCookie;
 import org.personalcontainers.manager.access.TokenService;
 import org.personalcontainers.manager.access.UserAuthenticator;
 import org.personalcontainers.manager.access.UserRepository;
@@ -244,6 +245,7 @@ public final class ManagerApi implements RequestHandler {
     long deadline = System.nanoTime() + REPLICATION_DELAY.toNanos();
     while (true) {
       long changes = cluster.changes();
+      boolean mayLackSession = SessionCookie.secret(request).isPresent() && isCatchingUp();
       try {
         return authenticator.authenticate(request);
       } catch (UserRequestException e) {
@@ -252,12 +254,28 @@ public final class ManagerApi implements RequestHandler {
           throw new ApiException(e.error());
         }
         checkUsersAreReadable();
+        if (mayLackSession) {
+          throw ApiException.noLeader(
+              "the session cannot be checked until a leader is ready", "try again");
+        }
         if (left <= 0 || !(cluster.raftRole() instanceof RaftRole.Follower)) {
           throw new ApiException(e.error());
         }
         cluster.awaitChange(changes, Duration.ofNanos(left));
       }
     }
+  }
+
+  /** A restarted manager has only its last snapshot at first. A 401 would log the browser out. */
+  private boolean isCatchingUp() {
+    ClusterAccess cluster = context.cluster();
+    return switch (cluster.raftRole()) {
+      case RaftRole.NoLeader _ -> true;
+      case RaftRole.Follower _ -> false;
+      case RaftRole.Leader _ ->
+          cluster.lastPass().isEmpty()
+              && cluster.state().filter(state -> state.supersededBy().isPresent()).isEmpty();
+    };
   }
 
   /** A manager that cannot read the users must not report valid credentials as invalid. */

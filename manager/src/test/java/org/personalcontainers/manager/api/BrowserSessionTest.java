@@ -91,6 +91,17 @@ class BrowserSessionTest {
   }
 
   @Test
+  void doesNotEndUnknownSessionBeforeALeaderIsReady() throws InterruptedException {
+    Client browser = session("anna");
+    users.ok(browser, ApiEndpoints.LOGOUT.call());
+
+    users.fixture().cluster().loseLeader();
+    assertEquals(503, users.status(browser, WHOAMI));
+    users.fixture().cluster().lead();
+    assertEquals(401, users.status(browser, WHOAMI));
+  }
+
+  @Test
   void ignoresSessionInsideAnotherCookie() throws InterruptedException {
     String cookie = users.send(PAGE, login(code("anna"))).cookie().orElseThrow().split(";", -1)[0];
     assertEquals(401, users.status(PAGE.with("cookie", "other=a," + cookie), WHOAMI));
