@@ -190,7 +190,11 @@ final class ContextTest {
       Files.writeString(contextFile("managers"), dead + "\n" + url(next) + "\n");
       CliResult status = runOnLaptop("", "cluster", "status");
       assertEquals(ExitCode.SUCCESS, status.code(), status.err());
-      assertTrue(status.err().startsWith("warning: cannot connect to 127.0.0.1:"), status.err());
+      // A port that was just closed can refuse the connection, or reset it during the handshake.
+      assertTrue(
+          status.err().startsWith("warning: cannot ")
+              && status.err().contains(dead.replace("https://", "")),
+          status.err());
       assertTrue(status.err().endsWith("; trying " + url(next) + "\n"), status.err());
 
       CliResult again = runOnLaptop("", "cluster", "status");
