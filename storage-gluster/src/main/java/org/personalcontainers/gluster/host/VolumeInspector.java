@@ -76,8 +76,12 @@ final class VolumeInspector {
     this.healCounter = new HealCounter(gluster, System::nanoTime);
   }
 
-  /** The number of files pending heal, valid while the brick processes stay the same. */
+  /**
+   * The number of files pending heal, valid while the volume and its brick processes stay the same.
+   * The two are read at different times.
+   */
   private record CachedHealCount(
+      GlusterVolumeInfo info,
       Map<GlusterVolumeInfo.BrickAddress, BrickProcesses.ProcessStatus> bricks,
       CachedFact<Integer> pending) {}
 
@@ -237,10 +241,14 @@ final class VolumeInspector {
         cachedHealCounts.compute(
             info.name(),
             (name, before) ->
-                before != null && before.bricks().equals(brickProcesses)
+                before != null
+                        && before.info().equals(info)
+                        && before.bricks().equals(brickProcesses)
                     ? before
                     : new CachedHealCount(
-                        brickProcesses, cache(() -> pendingHeals(info, brickProcesses.values()))));
+                        info,
+                        brickProcesses,
+                        cache(() -> pendingHeals(info, brickProcesses.values()))));
     return counts
         .computeIfAbsent(info.name(), _ -> new AsyncHealCount(healCountTimeout))
         .start(cached.pending());

@@ -221,4 +221,25 @@ class PendingHealCountTest extends HealthyPoolFixture {
     assertEquals(Fact.known(3), resultDuringNextCount(3));
     assertInstanceOf(Fact.Unknown.class, resultDuringNextCount(0));
   }
+
+  @Test
+  void countsVolumeThatStartedBetweenTwoQueries() {
+    String started = GlusterSamples.text("volume-info.xml");
+    String volume =
+        started.substring(started.indexOf("<volume>"), started.indexOf("</volume>") + 9);
+    String status = GlusterSamples.text("volume-status.xml");
+    String bricks = status.substring(status.indexOf("<volume>"), status.indexOf("</volume>") + 9);
+    String other = volume.replace("dockerdir", "other");
+    String created = volume.replace("<status>1<", "<status>0<").replace(">Started<", ">Created<");
+    healthy()
+        .respond(
+            "volume status", status.replace(bricks, bricks + bricks.replace("dockerdir", "other")))
+        .respond("volume info", started.replace(volume, created + other));
+    GlusterCliAdapter adapter = cachingAdapter();
+    assertInstanceOf(Fact.Unknown.class, volume(adapter).pendingHeals());
+
+    runner.respond("volume info", started.replace(volume, volume + other));
+
+    assertEquals(Fact.known(0), volume(adapter).pendingHeals());
+  }
 }
