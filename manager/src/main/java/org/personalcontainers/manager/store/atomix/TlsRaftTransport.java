@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.store.atomix;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -97,7 +99,7 @@ public final class TlsRaftTransport implements RaftTransport {
     ServerSocket serverSocket = new ServerSocket();
     serverSocket.setReuseAddress(true);
     try {
-      serverSocket.bind(address, BACKLOG);
+      bind(serverSocket, address);
     } catch (IOException e) {
       serverSocket.close();
       throw new IOException("cannot listen on " + address + ": " + e.getMessage(), e);
@@ -105,6 +107,21 @@ public final class TlsRaftTransport implements RaftTransport {
     TlsRaftTransport transport = new TlsRaftTransport(serverSocket, tls, limits);
     Thread.ofPlatform().daemon().name("store-acceptor").start(transport::acceptLoop);
     return transport;
+  }
+
+  /** A closed socket keeps its port while a child process that is being started still shares it. */
+  private static void bind(ServerSocket socket, InetSocketAddress address) throws IOException {
+    long deadline = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
+    while (!socket.isBound()) {
+      try {
+        socket.bind(address, BACKLOG);
+      } catch (BindException e) {
+        if (System.nanoTime() > deadline) {
+          throw e;
+        }
+        LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+      }
+    }
   }
 
   public InetSocketAddress address() {

@@ -115,7 +115,7 @@ class TlsRaftTransportTest {
 
   /** Uses its own address, so that no other test can take the port between two rounds. */
   @Test
-  void releasesItsPortBeforeCloseReturns() throws IOException {
+  void reopensItsPortAtOnce() throws IOException {
     ClusterTls tls = ClusterTls.of(identity(ca, CertificateRole.MANAGER, "pi1"));
     InetSocketAddress address = new InetSocketAddress(InetAddress.getByName("127.0.2.1"), 0);
     for (int round = 0; round < 500; round++) {
