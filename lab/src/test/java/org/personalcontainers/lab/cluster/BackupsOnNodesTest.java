@@ -158,7 +158,10 @@ class BackupsOnNodesTest {
   @Order(6)
   void dumpThatDoesNotLoadAndDamagedPackFailTheTestAndAlert() throws Exception {
     ServiceContainers.Service ntfy = ServiceContainers.create(lab, "binwiederhier/ntfy");
-    ntfy.withCommand("serve").waitingFor(Wait.forLogMessage(".*Listening on.*", 1)).start();
+    // The polling below would use up the rate limit of the node that sends the alerts.
+    ntfy.withCommand("serve", "--visitor-request-limit-burst=10000")
+        .waitingFor(Wait.forLogMessage(".*Listening on.*", 1))
+        .start();
     String topic = "http://" + ntfy.address() + "/alerts";
     cluster
         .first()
