@@ -9,8 +9,10 @@ services:
       labels:
         traefik.enable: "true"
         traefik.http.routers.application.rule: "Host(`blog.example.org`) || Host(`www.example.org`)"
+        traefik.http.routers.application.middlewares: application-retry
+        traefik.http.middlewares.application-retry.retry.attempts: "3"
         traefik.http.services.application.loadbalancer.server.port: "2368"
-        org.personalcontainers.content: "805bbb7881fc6fce8db2b65ac33df5fb696d495e6ebcf26ff6a8552f0692f16e"
+        org.personalcontainers.content: "0970c7b45787a30ca470dd21a09137080a2e541dd267b9429275109271d7f149"
       restart_policy:
         delay: "0s"
       update_config:

@@ -54,6 +54,9 @@ record HostNameKeyTranslator(
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("traefik.enable", "true");
     labels.put("traefik.http.routers." + router + ".rule", rule);
+    // A container that has just started or stopped can be unreachable for a moment.
+    labels.put("traefik.http.routers." + router + ".middlewares", router + "-retry");
+    labels.put("traefik.http.middlewares." + router + "-retry.retry.attempts", "3");
     labels.put(
         "traefik.http.services." + router + ".loadbalancer.server.port",
         read(PORT, ScalarType.TEXT)
