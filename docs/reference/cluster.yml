@@ -426,6 +426,12 @@ backup:
   # Type: true or false. Default: false.
   paused: true
 
+# Variables for all stacks: tz sets ${TZ}. A stack's own value takes precedence. A stack gets a new
+# value with its next deployment. Every user can read them, so do not put secrets here.
+# Type: mapping of strings; keys use lower-case letters, digits, - and _. Default: none.
+variables:
+  tz: Europe/Berlin
+
 # Stacks that should be running, by name. Catalogue stacks are deployed automatically if all their
 # required settings are set here. Deploy others with `pcctl stack deploy`; the cluster status lists
 # the missing ones.

@@ -1,4 +1,5 @@
 # Two connectors of a Cloudflare Tunnel. Its routes are configured in Cloudflare's dashboard.
+x-catalogue: {title: Cloudflare Tunnel, category: Network, tested: false}
 x-settings:
   TUNNEL_TOKEN:
     type: secret

@@ -1,5 +1,6 @@
 # Traefik listens on ports 80 and 443 of every ingress node: all nodes, unless ingress.nodes in
 # cluster.yml lists some. It routes requests to services by their standard Traefik labels.
+x-catalogue: {title: Traefik, category: Ingress, tested: true}
 x-settings:
   TRAEFIK_VERSION: {default: v3.7.15}
   DOMAIN:
@@ -18,6 +19,8 @@ x-settings:
     default: ""
     when: DOMAIN
     question: Portainer admin password, or empty to disable Portainer
+  ACCESS_LOG: {type: flag, default: "no"}
+  DYNAMIC_CONFIG: {default: ""}
   PORTAINER_VERSION: {default: 2.45.0}
   # Set it to off if the network between the nodes blocks the IP protocol ESP.
   PORTAINER_ENCRYPTION: {default: if-supported}
@@ -56,6 +59,7 @@ services:
       - --serversTransport.forwardingTimeouts.dialTimeout=1s
       # The dashboard and the API are reachable only through the authenticated router below.
       - --api=true
+      - --accessLog=${ACCESS_LOG}
       # /ping and /metrics are on port 8080, which is not published.
       - --ping=true
       - --metrics.prometheus=true
@@ -63,6 +67,9 @@ services:
       - --tracing${PCCTL_TRACING_URL:+.otlp.http.endpoint}=${PCCTL_TRACING_URL:-false}
       - --global.checkNewVersion=false
       - --global.sendAnonymousUsage=false
+    environment:
+      # A file in the agent's directory includes this text.
+      PCCTL_DYNAMIC_CONFIG: ${DYNAMIC_CONFIG}
     # Traefik parses untrusted requests. Swarm ignores no-new-privileges, but a process cannot gain
     # a capability that was dropped here.
     cap_drop: [ALL]

@@ -1,5 +1,6 @@
 # HAProxy replaces the core stack on hosts with little memory. It listens on ports 80 and 443 of
 # every ingress node, and routes requests to services by their Traefik labels.
+x-catalogue: {title: HAProxy, category: Ingress, tested: true}
 x-settings:
   HAPROXY_VERSION: {default: 3.0.25-alpine}
 services:

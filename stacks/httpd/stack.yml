@@ -1,4 +1,5 @@
 # Serves a static website from the cluster volume.
+x-catalogue: {title: Static website, category: Websites, tested: true}
 x-settings:
   HTTPD_DOMAIN:
     type: domain
@@ -9,11 +10,16 @@ x-settings:
     type: number
     default: 2
     question: Number of replicas
+  HTTPD_CONFIG:
+    default: Include conf/httpd.conf
   HTTPD_VERSION:
     default: 2.4.68
 services:
   httpd:
     image: httpd:${HTTPD_VERSION}
+    command: [httpd-foreground, -f, /usr/local/apache2/conf/stack.conf]
+    configs:
+      - {source: httpd, target: /usr/local/apache2/conf/stack.conf}
     networks: [proxy_traefik]
     volumes:
       - ${HTTPD_FILES}:/usr/local/apache2/htdocs:ro
@@ -34,3 +40,6 @@ services:
         - traefik.http.services.${PCCTL_STACK:-httpd}.loadbalancer.server.port=80
 networks:
   proxy_traefik: {external: true}
+configs:
+  httpd:
+    content: ${HTTPD_CONFIG}

@@ -1,4 +1,5 @@
 # Telegraf collects metrics of the host, Docker and HAProxy on every node. InfluxDB stores them.
+x-catalogue: {title: InfluxDB, category: Monitoring, tested: true}
 x-settings:
   ADMIN_PASSWORD: {type: password}
   RETENTION: {default: 30d}

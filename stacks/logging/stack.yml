@@ -1,4 +1,5 @@
 # Telegraf reads the logs of all containers on every node, and sends them to VictoriaLogs or Loki.
+x-catalogue: {title: VictoriaLogs, category: Monitoring, tested: true}
 x-settings:
   DOMAIN:
     type: domain

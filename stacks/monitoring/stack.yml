@@ -1,5 +1,6 @@
 # Prometheus scrapes the nodes, the cluster's daemons and every service with the label
 # prometheus.io/scrape. No port is published.
+x-catalogue: {title: Prometheus and Grafana, category: Monitoring, tested: true}
 x-settings:
   DOMAIN: {type: domain, question: Domain for grafana.DOMAIN and prometheus.DOMAIN}
   ADMIN_PASSWORD: {type: password}
@@ -19,6 +20,8 @@ x-settings:
   REMOTE_WRITE_URL: {default: ""}
   REMOTE_WRITE_USER: {default: ""}
   REMOTE_WRITE_PASSWORD: {type: secret, default: ""}
+  LOGS_PASSWORD: {type: secret, default: ""}
+  INFLUXDB_PASSWORD: {type: secret, default: ""}
   PROMETHEUS_VERSION: {default: v3.13.3}
   ALERTMANAGER_VERSION: {default: v0.33.1}
   NODE_EXPORTER_VERSION: {default: v1.12.1}
@@ -147,13 +150,17 @@ services:
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       # Grafana would serve /metrics without a login.
       GF_METRICS_ENABLED: "false"
-      # Used in grafana/datasources.yml.
+      GF_PLUGINS_PREINSTALL: ${LOGS_PASSWORD:+victoriametrics-logs-datasource}
+      # Used in the data sources.
+      LOGS_PASSWORD: ${LOGS_PASSWORD}
+      INFLUXDB_PASSWORD: ${INFLUXDB_PASSWORD}
       STACK: ${PCCTL_STACK:-monitoring}
       SCRAPE_INTERVAL: ${SCRAPE_INTERVAL}
     volumes: [grafana:/var/lib/grafana]
     secrets: [admin_password]
     configs:
       - {source: datasources, target: /etc/grafana/provisioning/datasources/datasources.yml}
+      - {source: other-stacks, target: /etc/grafana/provisioning/datasources/other-stacks.yml}
       - {source: dashboards, target: /etc/grafana/provisioning/dashboards/dashboards.yml}
       - {source: nodes, target: /etc/grafana/dashboards/nodes.json}
       - {source: containers, target: /etc/grafana/dashboards/containers.json}
@@ -186,6 +193,30 @@ secrets:
 configs:
   rules: {file: ./rules.yml}
   datasources: {file: ./grafana/datasources.yml}
+  other-stacks:
+    content: |
+      apiVersion: 1
+      prune: true
+      datasources:
+      ${LOGS_PASSWORD:+  - name: Logs
+          uid: logs
+          type: victoriametrics-logs-datasource
+          access: proxy
+          url: http://tasks.logging_victorialogs:9428
+          basicAuth: true
+          basicAuthUser: admin
+          secureJsonData:
+            basicAuthPassword: $$LOGS_PASSWORD}
+      ${INFLUXDB_PASSWORD:+  - name: InfluxDB
+          uid: influxdb
+          type: influxdb
+          access: proxy
+          url: http://tasks.influxdb_influxdb:8086
+          user: admin
+          jsonData:
+            dbName: telegraf
+          secureJsonData:
+            password: $$INFLUXDB_PASSWORD}
   dashboards: {file: ./grafana/dashboards.yml}
   nodes: {file: ./dashboards/nodes.json}
   containers: {file: ./dashboards/containers.json}

@@ -1,5 +1,6 @@
 # A Netdata agent on every node streams its metrics to a parent, which stores them and serves the
 # dashboards of all nodes.
+x-catalogue: {title: Netdata, category: Monitoring, tested: true}
 x-settings:
   DOMAIN: {type: domain, question: Domain for the dashboards at netdata.DOMAIN}
   ADMIN_PASSWORD: {type: password}

@@ -1,5 +1,6 @@
 # Two Pi-hole DNS servers, on the nodes with the labels pihole=1 and pihole=2. Their addresses are
 # pihole1 and pihole2 of the macvlan network in cluster.yml.
+x-catalogue: {title: Pi-hole, category: Network, tested: false}
 x-settings:
   PIHOLE_PASSWORD: {type: password}
   PIHOLE_VERSION: {default: 2026.07.2}

@@ -1,4 +1,5 @@
 # PostgreSQL for other stacks, which connect through the network STACK_clients. No port is published.
+x-catalogue: {title: PostgreSQL, category: Development, tested: true}
 x-settings:
   POSTGRES_PASSWORD: {type: password}
   POSTGRES_USER: {default: postgres}

@@ -1,4 +1,5 @@
 # A private image registry at registry.DOMAIN. The cluster logs in to it.
+x-catalogue: {title: Image registry, category: Development, tested: true}
 x-settings:
   DOMAIN:
     type: domain

@@ -1,4 +1,5 @@
 # A subnet router in userspace mode, which needs no device and no capability.
+x-catalogue: {title: Tailscale, category: Network, tested: false}
 x-settings:
   TAILSCALE_AUTH_KEY:
     type: secret

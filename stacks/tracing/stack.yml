@@ -1,5 +1,6 @@
 # Jaeger receives traces from Traefik and from your services. Traefik sends them while a stack with
 # the name "tracing" is deployed.
+x-catalogue: {title: Jaeger, category: Monitoring, tested: true}
 x-settings:
   DOMAIN: {type: domain, question: Domain for Jaeger at jaeger.DOMAIN}
   ADMIN_PASSWORD: {type: password}

@@ -1,4 +1,5 @@
 # A private npm registry at npm.DOMAIN. Every request for a package needs a login.
+x-catalogue: {title: Verdaccio, category: Development, tested: true}
 x-settings:
   DOMAIN:
     type: domain

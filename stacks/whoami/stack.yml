@@ -1,4 +1,5 @@
 # Prints each request and the container that served it. Use it to test ingress and load balancing.
+x-catalogue: {title: whoami, category: Development, tested: false}
 x-settings:
   WHOAMI_DOMAIN:
     type: domain

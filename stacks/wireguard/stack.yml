@@ -1,5 +1,6 @@
 # A WireGuard server on one node. Its clients can reach only the internal entry point, whose address
 # (ingress.internal.address in cluster.yml) is the node's end of the tunnel.
+x-catalogue: {title: WireGuard, category: Network, tested: true}
 x-settings:
   WIREGUARD_ENDPOINT:
     question: Public host name or IP address that VPN clients connect to

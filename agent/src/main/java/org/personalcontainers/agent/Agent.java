@@ -62,6 +62,7 @@ import org.personalcontainers.agent.status.StatusSnapshot;
 import org.personalcontainers.agent.status.TaskCountWatcher;
 import org.personalcontainers.agent.system.AptPackages;
 import org.personalcontainers.agent.system.JvmUpgradeDetectingRunner;
+import org.personalcontainers.agent.upload.ImageLoader;
 import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
 import org.personalcontainers.core.health.NodeHealth;
@@ -388,6 +389,7 @@ final class Agent implements AutoCloseable {
                 AgentEndpoints.CHECK_VIP,
                 (_, config) -> new ProbeResponse.Address(host.vipProblem(config))),
             uploads.route(),
+            AgentRoute.of(AgentEndpoints.ADVANCE_JOB, (_, request) -> swarm.advance(request)),
             AgentRoute.of(
                 AgentEndpoints.READ_BRICK_FILES,
                 (_, query) -> BrickFileReader.read(paths.root(), runner, query)),
@@ -396,6 +398,7 @@ final class Agent implements AutoCloseable {
             fenced.wrap(new ManagerMembershipProxy(manager, paths.managerSocket()).route()),
             fenced.wrap(AgentRoute.of(AgentEndpoints.STOP_MANAGER, _ -> manager.stop())))
         .add(Permission.EXECUTE, new RepositoryEndpoints().routes())
+        .add(Permission.EXECUTE, new ImageLoader(uploads, socket, paths.root()).routes())
         .add(
             Permission.ROUTES,
             RoutingSnapshotEndpoint.forDaemon(socket, largeResponseLock).route(),

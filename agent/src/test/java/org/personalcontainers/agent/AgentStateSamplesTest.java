@@ -20,6 +20,7 @@ import org.personalcontainers.agent.jobs.FileFenceStore;
 import org.personalcontainers.agent.jobs.RevokedKeysFile;
 import org.personalcontainers.agent.join.MembershipState;
 import org.personalcontainers.agent.join.MembershipStore;
+import org.personalcontainers.core.api.PushedImage;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.JobStatus;
@@ -57,6 +58,10 @@ final class AgentStateSamplesTest {
     byte[] blocks = Files.readAllBytes(SAMPLES.resolve("blocks.json"));
     assertEquals(
         7, JsonCodec.stored(LoopDevices.BlockState.class).read(blocks).fence().generation());
+    byte[] image = Files.readAllBytes(SAMPLES.resolve("image.json"));
+    assertEquals(
+        "998b9d810839875d4410cf920d28381b",
+        JsonCodec.stored(PushedImage.class).read(image).reference().tag());
     byte[] vip = Files.readAllBytes(SAMPLES.resolve("vip.json"));
     assertEquals(
         "192.168.1.10", JsonCodec.stored(FloatingAddress.class).read(vip).address().value());
@@ -89,6 +94,7 @@ final class AgentStateSamplesTest {
             "BackupJobs",
             "DatabaseContainer",
             "FileFenceStore",
+            "ImageDirectory",
             "InternalIngressForwarder",
             "JobFiles",
             "KeepalivedUnit",

@@ -93,7 +93,13 @@ final class AotTrainingManagerApi implements AutoCloseable {
       return JsonCodec.of(CallerIdentity.class)
           .write(
               new CallerIdentity(
-                  "root", UserRole.ADMIN, "local", CallerIdentity.Method.LOCAL, false, false));
+                  "root",
+                  UserRole.ADMIN,
+                  "local",
+                  CallerIdentity.Method.LOCAL,
+                  false,
+                  false,
+                  false));
     }
     if (path.endsWith("/exec")) {
       ByteArrayOutputStream stream = new ByteArrayOutputStream();

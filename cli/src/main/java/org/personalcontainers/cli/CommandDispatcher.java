@@ -19,6 +19,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.HelpPage;
 import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.cli.context.ContextCommands;
+import org.personalcontainers.cli.image.ImageCommands;
 import org.personalcontainers.cli.network.NetworkCommands;
 import org.personalcontainers.cli.node.NodeCommands;
 import org.personalcontainers.cli.operation.OperationCommands;
@@ -49,6 +50,7 @@ record CommandDispatcher(CliConsole console) {
         new Subcommand<>("stack", "Manage stacks", new StackCommands()),
         new Subcommand<>("app", "Manage single-image apps", new AppCommands()),
         new Subcommand<>("secret", "Manage secrets", new SecretCommands()),
+        new Subcommand<>("image", "Push your own images to the nodes", new ImageCommands()),
         new Subcommand<>("registry", "Manage logins to image registries", new RegistryCommands()),
         new Subcommand<>("cert", "Manage HTTPS certificates", new CertCommands()),
         new Subcommand<>("alert", "List, test and mute alerts", new AlertCommands()),

@@ -27,7 +27,7 @@ final class DockerHints {
   private static final String CHECK = "To validate a compose file, run: pcctl stack check FILE";
   private static final String STATUS = "To show the cluster, run: pcctl cluster status";
   private static final String IMAGES =
-      "The nodes pull images from a registry; build and push them with docker";
+      "To run your own image, use pcctl stack deploy --build or pcctl image push";
   private static final String NETWORKS =
       "Networks are defined in a compose file or in cluster.yml; to edit that, run: pcctl cluster"
           + " edit";
@@ -75,7 +75,6 @@ final class DockerHints {
           entry("stack update", DEPLOY),
           entry("app run", RUN),
           entry("app create", RUN),
-          entry("image", IMAGES),
           entry(
               "login",
               "To log in to a registry, run: pcctl registry login\n"
@@ -143,13 +142,7 @@ final class DockerHints {
               .or(() -> ifPresent(spec, "--yes", "To skip the confirmation, use --yes"));
       case "-d", "--detach" -> ifPresent(spec, "--no-wait", "To return at once, use --no-wait");
       case "-n" -> ifPresent(spec, "--tail", "To limit the number of lines, use --tail N");
-      case "-p", "--publish" ->
-          ifPresent(
-              spec,
-              "--domain",
-              "An app is served over HTTPS: use --domain NAME, and --port for the container's"
-                  + " port\n"
-                  + "To publish another port, use ports: in a compose file");
+
       case "--restart" -> ifPresent(spec, "--domain", "The containers of an app always restart");
       case "-e", "--env" -> ifPresent(spec, "--set", "To set a variable, use --set NAME=VALUE");
       default -> Optional.empty();

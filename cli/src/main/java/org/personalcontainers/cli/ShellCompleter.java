@@ -91,7 +91,7 @@ record ShellCompleter(CliConsole console, String current) {
     values.addAll(
         switch (argument.paramLabel()) {
           case "FILE" -> argument.isPositional() ? composeFiles() : List.of(FILES);
-          case "ENTRY" -> StackCatalogue.NAMES;
+          case "ENTRY" -> StackCatalogue.names();
           case "CODE" -> AlertCommands.codes();
           case "SHELL" -> CompletionCommand.SHELLS;
           case "ROLE" -> List.of("viewer", "deployer", "admin");
@@ -109,7 +109,7 @@ record ShellCompleter(CliConsole console, String current) {
   }
 
   private static List<String> composeFiles() {
-    List<String> values = new ArrayList<>(StackCatalogue.NAMES);
+    List<String> values = new ArrayList<>(StackCatalogue.names());
     values.add(FILES);
     return values;
   }

@@ -197,9 +197,10 @@ final class AppTest extends ShopStackFixture {
   void deploysCatalogueStackByName() {
     String list = fixture.run("stack", "catalogue").out();
     assertTrue(
-        list.lines().anyMatch(line -> line.matches("core +Traefik ingress and Portainer")), list);
+        list.lines().anyMatch(line -> line.matches("core +yes +Traefik ingress and Portainer")),
+        list);
     String json = fixture.run("stack", "catalogue", "--output", "json").out();
-    assertTrue(json.contains("\n  \"core\": \"Traefik ingress and Portainer\""), json);
+    assertTrue(json.contains("\"description\": \"Traefik ingress and Portainer\""), json);
     CliResult result = fixture.run("stack", "deploy", "core", "--set", "TRAEFIK_VERSION=v3");
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());
     assertTrue(fixture.run("stack", "ps", "core").out().contains("core_traefik  Running"));

@@ -41,7 +41,7 @@ final class CommandSpecsTest {
   private static final Set<String> READ_ONLY =
       Set.of(
           "approvals",
-          "catalogue",
+          "jobs",
           "check",
           "completion",
           "diff",

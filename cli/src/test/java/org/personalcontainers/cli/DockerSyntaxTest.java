@@ -98,7 +98,6 @@ final class DockerSyntaxTest extends ShopStackFixture {
     "stack ls --format json, --output json",
     "secret rm -f token, use --yes",
     "stack deploy -f shop.yml, as an argument",
-    "app deploy nginx --domain a.example.org -p 80:80, --port",
     "stack deploy -c a.yml -c b.yml shop, docker stack config -c a.yml -c b.yml",
     "stack deploy shop -c, option -c requires a value",
     "stack deploy --prune=false -c - shop, always removes"

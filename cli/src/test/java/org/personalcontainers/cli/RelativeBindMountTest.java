@@ -93,6 +93,9 @@ final class RelativeBindMountTest extends ShopStackFixture {
         SERVICE  CHANGE
         web      Create
 
+        Changes to service web:
+          + image: a
+
         MOUNT        ON THE CLUSTER                         ACTION
         ../up        /opt/docker/services/shop/_parent/up   Create directory if missing
         ./acme.json  /opt/docker/services/shop/acme.json    Upload

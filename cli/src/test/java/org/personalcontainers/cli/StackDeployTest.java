@@ -39,7 +39,9 @@ final class StackDeployTest extends ShopStackFixture {
   void dryRunDoesNotDeploy() throws IOException {
     CliResult result = fixture.run("stack", "deploy", shop(), "--dry-run");
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());
-    assertEquals("SERVICE  CHANGE\nweb      Create\n", result.out());
+    assertEquals(
+        "SERVICE  CHANGE\nweb      Create\n\nChanges to service web:\n  + image: shop:1\n",
+        result.out());
     assertEquals(Optional.empty(), desiredStack());
   }
 

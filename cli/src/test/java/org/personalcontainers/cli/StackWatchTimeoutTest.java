@@ -75,7 +75,9 @@ final class StackWatchTimeoutTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.of(startPeriodSeconds))));
+                Optional.of(startPeriodSeconds),
+                List.of(),
+                Optional.empty())));
   }
 
   private ExitCode watch(CliFixture fixture) {

@@ -17,6 +17,7 @@ import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.agent.docker.client.TaskListReader;
 import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
+import org.personalcontainers.core.compose.JobSchedule;
 
 /** Stops containers gracefully, and starts them again where Docker does not. */
 public final class ContainerStopper {
@@ -121,6 +122,7 @@ public final class ContainerStopper {
     String id = service.path("ID").asText();
     if (!alwaysRestarts
         && !isJob
+        && !spec.path("Labels").has(JobSchedule.LABEL)
         && lacksTasks(id, spec.at("/Mode/Replicated/Replicas").asInt(Integer.MAX_VALUE))) {
       ObjectNode template = spec.withObject("/TaskTemplate");
       template.put("ForceUpdate", template.path("ForceUpdate").asLong() + 1);

@@ -135,6 +135,8 @@ public record TraefikConfigWriter(
     for (String directory : new String[] {DIRECTORY, CERTIFICATES, WATCHED}) {
       files.createPrivateDirectory(directory);
     }
+    // Traefik treats its files as templates. The core stack sets this variable.
+    replace(WATCHED + "/user.yml", Optional.of("{{ env \"PCCTL_DYNAMIC_CONFIG\" }}\n"));
   }
 
   private void writeFiles(CertificateBundle bundle, Optional<String> address) throws IOException {

@@ -9,8 +9,10 @@ import java.util.concurrent.locks.Lock;
 import org.personalcontainers.agent.docker.IngressContainer;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.stack.DockerVolumeReader;
+import org.personalcontainers.agent.docker.stack.ScheduledJobRunner;
 import org.personalcontainers.agent.docker.stack.StackTaskReader;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.JobList;
 import org.personalcontainers.core.api.NodeTasks;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.compose.ExternalResource;
@@ -49,6 +51,10 @@ public final class DockerEndpoints {
 
   public NodeTasks nodeTasks(ServerRequest request) throws IOException {
     return new StackTaskReader(api).read(request.require(ApiParameters.NODE));
+  }
+
+  public JobList.Run advance(JobList.AgentRequest request) throws IOException {
+    return new ScheduledJobRunner(api).advance(request);
   }
 
   public TaskDistribution distribution() throws IOException {

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.AgentUploadRequest;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.UploadPiece;
 import org.personalcontainers.core.api.UploadResult;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Fact;
@@ -45,7 +46,10 @@ public final class UploadEndpoint {
   }
 
   public AgentRoute route() {
-    AgentRoute route = AgentRoute.of(AgentEndpoints.UPLOAD, (_, upload) -> execute(upload));
+    return inWorker(AgentRoute.of(AgentEndpoints.UPLOAD, (_, upload) -> execute(upload)));
+  }
+
+  AgentRoute inWorker(AgentRoute route) {
     return new AgentRoute(route.endpoint(), request -> runInWorker(route, request));
   }
 
@@ -73,20 +77,29 @@ public final class UploadEndpoint {
     }
   }
 
-  private UploadResult execute(AgentUploadRequest upload) throws IOException {
+  Path mounted(HostPath volume) throws IOException {
     if (mounts
         .get()
         .ifKnown()
-        .map(all -> all.get(upload.volume()))
+        .map(all -> all.get(volume))
         .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
         .isEmpty()) {
-      throw new IOException(upload.volume() + " is not mounted or is not responding");
+      throw new IOException(volume + " is not mounted or is not responding");
     }
+    return root.resolve(volume.value().substring(1)).toAbsolutePath();
+  }
+
+  private UploadResult execute(AgentUploadRequest upload) throws IOException {
     Path volume = Path.of(upload.volume().value());
     UploadStaging staging =
         new UploadStaging(
-            root.resolve(upload.volume().value().substring(1)).toAbsolutePath(),
-            volume.relativize(Path.of(upload.path().value())));
+            mounted(upload.volume()), volume.relativize(Path.of(upload.path().value())));
+    if (upload.piece().filter(piece -> piece.mode() == UploadPiece.Mode.COMPARE).isPresent()) {
+      return new UploadResult(
+          upload.path(),
+          UploadResult.UploadState.EXISTS,
+          staging.compare(upload.piece().get().entries()));
+    }
     UploadResult.UploadState state =
         upload.piece().isPresent()
             ? staging.write(upload.piece().get(), Instant.now())

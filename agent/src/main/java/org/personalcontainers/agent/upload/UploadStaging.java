@@ -14,14 +14,20 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributeView;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.UploadPiece;
 import org.personalcontainers.core.api.UploadPiece.UploadEntry;
+import org.personalcontainers.core.api.UploadResult.Difference;
 import org.personalcontainers.core.api.UploadResult.UploadState;
 
 /**
@@ -50,7 +56,8 @@ record UploadStaging(Path volume, Path target) {
   UploadState write(UploadPiece piece, Instant now) throws IOException {
     Path uploads = volume.resolve("private/.uploads");
     Path staging = uploads.resolve(piece.id());
-    if (state() == UploadState.EXISTS) {
+    boolean overwrites = piece.mode() == UploadPiece.Mode.OVERWRITE;
+    if (!overwrites && state() == UploadState.EXISTS) {
       delete(staging);
       return UploadState.EXISTS;
     }
@@ -63,9 +70,107 @@ record UploadStaging(Path volume, Path target) {
     }
     Files.setLastModifiedTime(staging.resolve(MARKER), FileTime.from(now));
     for (UploadEntry entry : piece.entries()) {
-      write(resolve(staging.resolve(target), entry.path()), entry);
+      Path path = resolve(staging.resolve(target), entry.path());
+      if (overwrites) {
+        Files.createDirectories(path.resolve("..").normalize());
+      }
+      write(path, entry);
+    }
+    if (overwrites && piece.last()) {
+      try (DirectoryStream<Path> root = Files.newDirectoryStream(volume)) {
+        merge(staging.resolve(target.getName(0)), (SecureDirectoryStream<Path>) root);
+      }
+      delete(staging);
+      return UploadState.UPLOADED;
     }
     return piece.last() ? finish(staging) : UploadState.PENDING;
+  }
+
+  /**
+   * Keeps the directories, which containers have mounted, and the owner and mode of a replaced
+   * file. A new one gets the owner of its directory.
+   */
+  private static void merge(Path staged, SecureDirectoryStream<Path> parent) throws IOException {
+    Path name = staged.getName(staged.getNameCount() - 1);
+    Optional<PosixFileAttributes> old = attributes(parent, name);
+    if (Files.isDirectory(staged) && old.filter(PosixFileAttributes::isDirectory).isPresent()) {
+      try (Stream<Path> children = Files.list(staged);
+          SecureDirectoryStream<Path> directory = parent.newDirectoryStream(name, NOFOLLOW_LINKS)) {
+        for (Path child : children.toList()) {
+          merge(child, directory);
+        }
+      }
+      return;
+    }
+    PosixFileAttributes model =
+        old.orElse(parent.getFileAttributeView(PosixFileAttributeView.class).readAttributes());
+    try (Stream<Path> all = Files.walk(staged)) {
+      for (Path path : all.toList()) {
+        Files.setOwner(path, model.owner());
+        Files.setAttribute(path, "posix:group", model.group());
+      }
+    }
+    if (model.isRegularFile()) {
+      Files.setPosixFilePermissions(staged, model.permissions());
+    }
+    parent.move(staged, parent, name);
+  }
+
+  private static Optional<PosixFileAttributes> attributes(
+      SecureDirectoryStream<Path> parent, Path name) throws IOException {
+    try {
+      return Optional.of(
+          parent
+              .getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS)
+              .readAttributes());
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  List<Difference> compare(List<UploadEntry> entries) throws IOException {
+    List<Difference> found = new ArrayList<>();
+    try (DirectoryStream<Path> root = Files.newDirectoryStream(volume)) {
+      for (UploadEntry entry : entries) {
+        found.add(
+            compare(
+                (SecureDirectoryStream<Path>) root,
+                volume.relativize(resolve(volume.resolve(target), entry.path())),
+                entry));
+      }
+    }
+    return found;
+  }
+
+  private static Difference compare(
+      SecureDirectoryStream<Path> parent, Path path, UploadEntry entry) throws IOException {
+    Path name = path.getName(0);
+    PosixFileAttributes old = attributes(parent, name).orElse(null);
+    if (old == null) {
+      return Difference.NEW;
+    }
+    if (old.isDirectory() != (path.getNameCount() > 1 || entry.content().isEmpty())) {
+      throw new IOException(name + " is a directory on only one side; delete or rename it");
+    }
+    if (path.getNameCount() > 1) {
+      try (SecureDirectoryStream<Path> child = parent.newDirectoryStream(name, NOFOLLOW_LINKS)) {
+        return compare(child, path.subpath(1, path.getNameCount()), entry);
+      }
+    }
+    if (!old.isRegularFile() || old.size() != entry.offset()) {
+      return old.isDirectory() ? Difference.NONE : Difference.CHANGED;
+    }
+    // With WRITE, the call does not block if a container has just replaced the file with a FIFO.
+    try (var file =
+        parent.newByteChannel(
+            name, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, NOFOLLOW_LINKS))) {
+      return entry
+              .content()
+              .orElseThrow()
+              .equals(UploadPiece.hash(file, Math.min(file.size(), old.size())))
+          ? Difference.NONE
+          : Difference.CHANGED;
+    }
   }
 
   /** Also stages the parent directories, in case they are missing. */
@@ -141,13 +246,8 @@ record UploadStaging(Path volume, Path target) {
   private UploadState descend(
       SecureDirectoryStream<Path> parent, int depth, MissingPathAction action) throws IOException {
     Path name = target.getName(depth);
-    BasicFileAttributes found;
-    try {
-      found =
-          parent
-              .getFileAttributeView(name, BasicFileAttributeView.class, NOFOLLOW_LINKS)
-              .readAttributes();
-    } catch (NoSuchFileException e) {
+    PosixFileAttributes found = attributes(parent, name).orElse(null);
+    if (found == null) {
       return action.run(parent, depth);
     }
     if (!found.isDirectory() || depth == target.getNameCount() - 1) {
@@ -175,7 +275,7 @@ record UploadStaging(Path volume, Path target) {
     deleteTree(staging);
   }
 
-  private static void deleteTree(Path path) throws IOException {
+  static void deleteTree(Path path) throws IOException {
     if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
       try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
         for (Path child : children) {

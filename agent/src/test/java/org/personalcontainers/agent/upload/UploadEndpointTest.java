@@ -68,7 +68,8 @@ class UploadEndpointTest {
   }
 
   private static UploadPiece piece(String id, boolean first, boolean last, UploadEntry... entries) {
-    return new UploadPiece(BindSourcePath.of("html"), id, first, last, List.of(entries));
+    return new UploadPiece(
+        BindSourcePath.of("html"), id, first, last, List.of(entries), UploadPiece.Mode.CREATE);
   }
 
   private static String json(UploadPiece piece) {
@@ -186,5 +187,29 @@ class UploadEndpointTest {
     mounts.clear();
     assertEquals(503, post(json(piece(ID, true, true, ROOT))).status());
     assertFalse(Files.exists(uploads));
+  }
+
+  @Test
+  void overwritesWithoutFollowingLinksOrDeletingFiles() throws Exception {
+    send(true, true, ROOT, file("index", 0, "long old text"), file("other", 0, "kept"));
+    Path outside = Files.writeString(root.resolve("shadow"), "secret");
+    Files.createSymbolicLink(html.resolve("link"), outside);
+    Files.createSymbolicLink(html.resolve("directory"), root);
+
+    for (String path : List.of("index", "link", "directory/shadow")) {
+      var piece =
+          new UploadPiece(
+              BindSourcePath.of("html"),
+              ID,
+              true,
+              true,
+              List.of(file(path, 0, "new")),
+              UploadPiece.Mode.OVERWRITE);
+      assertEquals(path.contains("/") ? 503 : 200, post(json(piece)).status());
+    }
+
+    assertEquals("new", Files.readString(html.resolve("index")));
+    assertEquals("kept", Files.readString(html.resolve("other")));
+    assertEquals("secret", Files.readString(outside));
   }
 }

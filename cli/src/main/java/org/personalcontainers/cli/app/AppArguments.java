@@ -56,7 +56,9 @@ record AppArguments(ParseResult args, CliConsole console) {
         value(AppOptions.MEMORY),
         value(AppOptions.CPUS),
         value(AppOptions.AUTO_UPDATE),
-        value(AppOptions.AUTO_UPDATE_INTERVAL));
+        value(AppOptions.AUTO_UPDATE_INTERVAL),
+        list(values(AppOptions.PUBLISH), AppOptions.PUBLISH_RM),
+        list(values(AppOptions.SECRET), AppOptions.SECRET_RM));
   }
 
   /** Prints the compose file that the manager would generate. */

@@ -3,6 +3,7 @@ package org.personalcontainers.cli.app;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;
@@ -52,7 +53,7 @@ final class AppListCommand implements CliCommand {
               StackTables.status(apps, app),
               service.map(found -> found.running() + "/" + found.desired()).orElse(""),
               service.map(found -> StackTables.shortImage(found.image())).orElse(""),
-              String.join(", ", app.urls()),
+              String.join(", ", Stream.concat(app.urls().stream(), app.ports().stream()).toList()),
               StackTables.message(note(app), apps, app)));
     }
     return new TextTable(rows);

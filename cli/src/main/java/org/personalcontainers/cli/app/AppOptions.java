@@ -33,6 +33,10 @@ final class AppOptions {
   static final String ENV_RM = "--env-rm";
   static final String VOLUME_RM = "--volume-rm";
   static final String AUTH_RM = "--auth-rm";
+  static final String PUBLISH = "--publish";
+  static final String PUBLISH_RM = "--publish-rm";
+  static final String SECRET = "--secret";
+  static final String SECRET_RM = "--secret-rm";
 
   private AppOptions() {}
 
@@ -45,6 +49,10 @@ final class AppOptions {
     return addShared(spec)
         .addOption(CliOptions.flag("Send the HSTS header again", HSTS))
         .addOption(CliOptions.repeatable("NAME", "Remove a domain", DOMAIN_RM))
+        .addOption(
+            CliOptions.repeatable(
+                "PORT", "Remove a published port, such as 8080 or 53/udp", PUBLISH_RM))
+        .addOption(CliOptions.repeatable("NAME", "Remove a mounted secret", SECRET_RM))
         .addOption(CliOptions.repeatable("NAME", "Remove an environment variable", ENV_RM))
         .addOption(
             CliOptions.repeatable(
@@ -69,6 +77,14 @@ final class AppOptions {
                 INTERNAL))
         .addOption(CliOptions.flag("Move an internal app to the public entry point", PUBLIC))
         .addOption(CliOptions.value("PORT", "Port that the container listens on", PORT))
+        .addOption(
+            CliOptions.repeatable(
+                "PORT:TARGET",
+                "Publish a port on the LAN, such as 8080:80 or 53:53/udp",
+                "-p",
+                PUBLISH))
+        .addOption(
+            CliOptions.repeatable("NAME", "Mount a cluster secret at /run/secrets/NAME", SECRET))
         .addOption(CliOptions.value("PATH", "Route only this path prefix, such as /api", ROUTE))
         .addOption(
             CliOptions.value(

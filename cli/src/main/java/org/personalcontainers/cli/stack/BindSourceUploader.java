@@ -2,6 +2,7 @@ package org.personalcontainers.cli.stack;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -12,9 +13,12 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.api.BindMapping;
@@ -30,6 +34,9 @@ final class BindSourceUploader {
   private static final int PIECE_BYTES = 256 * 1024;
   private static final int MAX_FILES = 20_000;
 
+  /** The agent renames this many files within one request. */
+  private static final int OVERWRITE_BATCH = 100;
+
   private final BindSourcePath source;
   private final HostPath target;
   private final List<LocalEntry> entries = new ArrayList<>();
@@ -40,6 +47,7 @@ final class BindSourceUploader {
   private long sentBytes;
   private int pieceBytes;
   private boolean first = true;
+  private UploadPiece.Mode mode = UploadPiece.Mode.CREATE;
 
   private record LocalEntry(Path file, String path, int mode, boolean directory) {}
 
@@ -114,11 +122,69 @@ final class BindSourceUploader {
     };
   }
 
+  /**
+   * Limits the upload to what differs on the cluster, and returns the difference of each such path.
+   */
+  Map<String, UploadResult.Difference> compare(Function<UploadPiece, UploadResult> sender) {
+    Map<String, UploadResult.Difference> differences = new TreeMap<>();
+    List<List<LocalEntry>> batches =
+        entries.stream().gather(Gatherers.windowFixed(UploadPiece.MAX_ENTRIES)).toList();
+    entries.clear();
+    for (List<LocalEntry> batch : batches) {
+      List<UploadResult.Difference> found =
+          sender
+              .apply(
+                  new UploadPiece(
+                      source,
+                      id,
+                      false,
+                      false,
+                      batch.stream().map(this::describe).toList(),
+                      UploadPiece.Mode.COMPARE))
+              .differences();
+      if (found.size() != batch.size()) {
+        throw CliException.failed("the cluster cannot compare files").withHint("upgrade all nodes");
+      }
+      for (int i = 0; i < batch.size(); i++) {
+        if (found.get(i) != UploadResult.Difference.NONE) {
+          entries.add(batch.get(i));
+          differences.put(
+              (target + "/" + batch.get(i).path()).replaceFirst("/$", ""), found.get(i));
+        }
+      }
+    }
+    mode = UploadPiece.Mode.OVERWRITE;
+    return differences;
+  }
+
+  private UploadEntry describe(LocalEntry entry) {
+    if (entry.directory()) {
+      return new UploadEntry(entry.path(), entry.mode(), 0, Optional.empty());
+    }
+    try (FileChannel file = FileChannel.open(entry.file())) {
+      return new UploadEntry(
+          entry.path(),
+          entry.mode(),
+          file.size(),
+          Optional.of(UploadPiece.hash(file, file.size())));
+    } catch (IOException e) {
+      throw LocalBindSources.unreadable(source, e);
+    }
+  }
+
+  /** A container keeps the file or directory that it has mounted. */
+  boolean replacesMount() {
+    return entries.getFirst().path().isEmpty();
+  }
+
   /** Stops if the path exists, for example because its parent was just uploaded. */
   void upload(Function<UploadPiece, UploadResult> sender, ProgressDisplay progress) {
     try {
-      for (LocalEntry entry : entries) {
-        if (!add(entry, sender, progress)) {
+      for (int i = 0; i < entries.size(); i++) {
+        if (mode == UploadPiece.Mode.OVERWRITE && i > 0 && i % OVERWRITE_BATCH == 0) {
+          send(sender, true);
+        }
+        if (!add(entries.get(i), sender, progress)) {
           showSkipped(progress);
           return;
         }
@@ -171,8 +237,8 @@ final class BindSourceUploader {
   }
 
   private UploadState send(Function<UploadPiece, UploadResult> sender, boolean last) {
-    UploadResult result = sender.apply(new UploadPiece(source, id, first, last, piece));
-    first = false;
+    UploadResult result = sender.apply(new UploadPiece(source, id, first, last, piece, mode));
+    first = last;
     sentBytes += pieceBytes;
     pieceBytes = 0;
     piece.clear();

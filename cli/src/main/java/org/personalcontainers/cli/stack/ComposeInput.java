@@ -9,14 +9,21 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.Catalogue;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
+import picocli.CommandLine.ParseResult;
 
 /**
  * A compose file and the directory that contains it.
@@ -28,7 +35,16 @@ import org.personalcontainers.core.spec.StackName;
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record ComposeInput(
-    String label, byte[] bytes, Optional<Path> directory, Optional<String> defaultName) {
+    String label,
+    byte[] bytes,
+    Optional<Path> directory,
+    Optional<String> defaultName,
+    Function<LocalFilePath, Optional<byte[]>> catalogueFiles) {
+  private ComposeInput(
+      String label, byte[] bytes, Optional<Path> directory, Optional<String> defaultName) {
+    this(label, bytes, directory, defaultName, path -> StackCatalogue.file(label, path));
+  }
+
   /** The conventional file names, in order of preference. */
   private static final List<String> DEFAULT_FILE_NAMES =
       List.of(
@@ -41,6 +57,31 @@ public record ComposeInput(
 
   /** Also the limit for a referenced file. Docker accepts no larger config. */
   static final int MAX_BYTES = 1024 * 1024;
+
+  /**
+   * Reads the first argument, which can also name an entry that was added to the cluster's
+   * catalogue.
+   */
+  static ComposeInput of(ParseResult args, CliConsole console) {
+    String source = args.matchedPositionalValue(0, ".");
+    return InvalidValueException.ifValid(() -> new StackName(source))
+        .filter(_ -> !Files.exists(Path.of(source)) && !StackCatalogue.contains(source))
+        .flatMap(
+            name ->
+                StackCatalogueCommand.query(
+                    ApiEndpoints.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name),
+                    args,
+                    console))
+        .map(
+            entry ->
+                new ComposeInput(
+                    source,
+                    entry.text(Catalogue.Directory.COMPOSE).getBytes(StandardCharsets.UTF_8),
+                    Optional.empty(),
+                    Optional.of(source),
+                    entry::file))
+        .orElseGet(() -> of(source, console.in()));
+  }
 
   static ComposeInput of(String source, InputStream standardInput) {
     if (ComposeDownloader.isUrl(source)) {
@@ -217,8 +258,7 @@ public record ComposeInput(
   /** Reads a file that the compose file references, up to the size limit. */
   byte[] read(RequiredFile required) {
     LocalFilePath path = required.path();
-    Optional<byte[]> builtIn =
-        directory.isEmpty() ? StackCatalogue.file(label, path) : Optional.empty();
+    Optional<byte[]> builtIn = directory.isEmpty() ? catalogueFiles.apply(path) : Optional.empty();
     if (builtIn.isPresent()) {
       return builtIn.get();
     }

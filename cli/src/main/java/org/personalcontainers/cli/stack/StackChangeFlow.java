@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.stack;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.cli.change.ConfirmationPrompt;
@@ -12,6 +13,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.image.ImageUploader;
 import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
@@ -68,11 +70,17 @@ public record StackChangeFlow(
       return reportUnchanged(preview);
     }
     if (dryRun || format() == OutputFormat.TABLE) {
-      show(preview);
+      show(uploads.withSync(preview));
     }
 
     if (dryRun) {
       return ExitCode.SUCCESS;
+    }
+    if (uploads.overwritten() > 0
+        && ConfirmationPrompt.confirm(
+                "Overwrite the listed files in cluster " + client.cluster() + "?", args, console)
+            == ConfirmationPrompt.Choice.NO) {
+      return ExitCode.FAILURE;
     }
     return switch (confirmRemovals(preview)) {
       case NO -> ExitCode.FAILURE;
@@ -192,6 +200,15 @@ public record StackChangeFlow(
       VariableValues stored = new VariableValues(fetchSource(client, name).settings());
       VariableValues resolved =
           SettingPrompts.promptForMissing(compose, values, stored, args, console);
+      if (CliOptions.isSet(args, StackBuilder.BUILD)) {
+        resolved =
+            new StackBuilder(name, compose)
+                .build(
+                    resolved,
+                    stored,
+                    new ImageUploader(client, console),
+                    CliOptions.isSet(args, CliOptions.DRY_RUN));
+      }
       ValidatedStack stack = ValidatedStack.of(compose, resolved, stored.byName());
       AcmeEmailPrompt.prompt(name, client, args, console);
       StackChangeFlow flow = new StackChangeFlow(client, args, console, name, Goal.RUNNING);
@@ -235,6 +252,10 @@ public record StackChangeFlow(
   private void printUrls(ValidatedStack stack, VariableValues stored) {
     StackUrls.of(stack.file(), internalPort(stored))
         .forEach(url -> console.out().print(url + "\n"));
+    List<String> ports = StackUrls.ports(stack.file());
+    if (!ports.isEmpty()) {
+      console.out().print("Published ports: " + String.join(", ", ports) + "\n");
+    }
   }
 
   private static int internalPort(VariableValues stored) {

@@ -55,6 +55,9 @@ final class StackCheckCommand implements CliCommand {
         .addOption(CliOptions.flag("Do not contact a cluster", OFFLINE))
         .addOption(OutputFormat.option())
         .addOption(EndpointResolver.option())
+        .addOption(
+            CliOptions.flag(
+                "Assume that the services with a build key are built", StackBuilder.BUILD))
         .addPositional(
             CliOptions.positional(
                 0,
@@ -67,13 +70,13 @@ final class StackCheckCommand implements CliCommand {
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
     OutputFormat format = OutputFormat.of(args);
-    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, "."), console.in());
+    ComposeInput compose = ComposeInput.of(args, console);
     StackName name =
         compose.name(
             Optional.<String>ofNullable(args.matchedOptionValue(StackDeployCommand.NAME, null))
                 .or(compose::defaultName)
                 .or(() -> Optional.of("stdin")));
-    VariableValues values = ComposeVariables.resolve(args, compose, console);
+    VariableValues values = new StackBuilder(name, compose).values(args, console);
     Optional<String> onCluster =
         CliOptions.isSet(args, OFFLINE)
             ? Optional.empty()

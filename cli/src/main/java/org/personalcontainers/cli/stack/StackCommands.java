@@ -12,7 +12,9 @@ public final class StackCommands implements CommandGroup {
   public List<Subcommand<CliCommand>> commands() {
     return List.of(
         new Subcommand<>(
-            "catalogue", "List the built-in stacks, or describe one", new StackCatalogueCommand()),
+            "catalogue",
+            "List the catalogue, describe an entry, or add your own",
+            new StackCatalogueCommand()),
         new Subcommand<>(
             "deploy", "Deploy or update a stack from a compose file", new StackDeployCommand()),
         new Subcommand<>(
@@ -35,6 +37,9 @@ public final class StackCommands implements CommandGroup {
             "exec",
             "Run a command in a container of a stack, on any node",
             ExecCommand.forStacks()),
+        new Subcommand<>(
+            "jobs", "List the scheduled jobs of a stack and their runs", new StackJobCommands.Ls()),
+        new Subcommand<>("run", "Start a scheduled job now", new StackJobCommands.Start()),
         new Subcommand<>("update", "Deploy the newest images of a stack", new StackUpdateCommand()),
         new Subcommand<>(
             "scale",

@@ -33,6 +33,7 @@ final class StackDeployCommand implements CliCommand {
             List.of(
                 "pcctl stack deploy core",
                 "pcctl stack deploy blog.yml",
+                "pcctl stack deploy --build",
                 "pcctl stack deploy -c docker-compose.yml blog",
                 "pcctl stack deploy . --name blog --set DOMAIN=blog.example.org",
                 "pcctl stack deploy blog.yml --dry-run",
@@ -41,6 +42,14 @@ final class StackDeployCommand implements CliCommand {
         .addOption(
             CliOptions.value("NAME", "Stack name (default: the file or directory name)", NAME))
         .addOption(CliOptions.noBackup())
+        .addOption(
+            CliOptions.flag(
+                "Build the services that have a build key, and push their images",
+                StackBuilder.BUILD))
+        .addOption(
+            CliOptions.flag(
+                "Also upload new and changed files to directories that exist",
+                LocalBindUploads.SYNC))
         .addPositional(
             CliOptions.positional(
                 0,
@@ -52,7 +61,7 @@ final class StackDeployCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, "."), console.in());
+    ComposeInput compose = ComposeInput.of(args, console);
     StackName name = compose.name(Optional.ofNullable(args.matchedOptionValue(NAME, null)));
     return StackChangeFlow.deploy(
         name, compose, ComposeVariables.resolve(args, compose, console), args, console);

@@ -33,6 +33,9 @@ final class StackDiffCommand implements CliCommand {
                 StackDeployCommand.NAME))
         .addOption(OutputFormat.option())
         .addOption(EndpointResolver.option())
+        .addOption(
+            CliOptions.flag(
+                "Assume that the services with a build key are built", StackBuilder.BUILD))
         .addPositional(
             CliOptions.positional(
                 0,
@@ -44,10 +47,10 @@ final class StackDiffCommand implements CliCommand {
 
   @Override
   public ExitCode run(ParseResult args, CliConsole console) {
-    ComposeInput compose = ComposeInput.of(args.matchedPositionalValue(0, "."), console.in());
+    ComposeInput compose = ComposeInput.of(args, console);
     StackName name =
         compose.name(Optional.ofNullable(args.matchedOptionValue(StackDeployCommand.NAME, null)));
     return StackChangeFlow.diff(
-        name, compose, ComposeVariables.resolve(args, compose, console), args, console);
+        name, compose, new StackBuilder(name, compose).values(args, console), args, console);
   }
 }

@@ -48,7 +48,7 @@ public final class StackProgressWatcher {
 
   /** The states of a service that has all the tasks that swarm is asked to run. */
   private static final Set<State> SETTLED =
-      Set.of(State.RUNNING, State.COMPLETED, State.MODIFIED, State.STOPPED);
+      Set.of(State.RUNNING, State.COMPLETED, State.SCHEDULED, State.MODIFIED, State.STOPPED);
 
   private static final String ROLLED_BACK = "the update failed and was rolled back:";
 

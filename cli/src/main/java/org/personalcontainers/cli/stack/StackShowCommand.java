@@ -57,6 +57,7 @@ public record StackShowCommand(StackKind kind) implements ApiGetCommand<StackDet
       rows.add(List.of("# File:", revision.file()));
     }
     details.urls().forEach(url -> rows.add(List.of("# URL:", url)));
+    details.ports().forEach(port -> rows.add(List.of("# Port:", port)));
     details
         .settings()
         .forEach(

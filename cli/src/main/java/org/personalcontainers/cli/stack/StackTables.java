@@ -23,6 +23,7 @@ public final class StackTables {
     return switch (state) {
       case RUNNING -> "Running";
       case COMPLETED -> "Completed";
+      case SCHEDULED -> "Scheduled";
       case MODIFIED -> "Modified";
       case STARTING -> "Starting";
       case FAILED -> "Failed";
@@ -74,7 +75,8 @@ public final class StackTables {
               .filter(
                   service ->
                       service.state() == StackList.State.RUNNING
-                          || service.state() == StackList.State.COMPLETED)
+                          || service.state() == StackList.State.COMPLETED
+                          || service.state() == StackList.State.SCHEDULED)
               .count();
       rows.add(
           List.of(
@@ -129,6 +131,7 @@ public final class StackTables {
                     EventSubject.Kind.SERVICE.named(stack.name() + "_" + service.name()),
                     stacks),
                 service.state() == StackList.State.COMPLETED
+                        || service.state() == StackList.State.SCHEDULED
                     ? "-"
                     : service.running() + "/" + service.desired(),
                 shortImage(service.image()),

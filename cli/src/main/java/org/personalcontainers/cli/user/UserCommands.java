@@ -16,6 +16,7 @@ public final class UserCommands implements CommandGroup {
             "enroll", "Print a new enrollment code for a user", new UserEnrollCommand()),
         new Subcommand<>("update", "Change the role of a user", new UserUpdateCommand()),
         new Subcommand<>("passwd", "Set the password of a user", new UserPasswdCommand()),
+        new Subcommand<>("totp", "Turn one-time codes on or off for a user", new UserTotpCommand()),
         new Subcommand<>("rm", "Remove a user", new UserRemoveCommand()));
   }
 }

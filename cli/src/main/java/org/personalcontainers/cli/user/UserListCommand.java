@@ -38,7 +38,7 @@ final class UserListCommand implements ApiGetCommand<UserList> {
               user.role().map(UserRole::label).orElse("unreadable; remove the user"),
               String.valueOf(user.certificates()),
               String.valueOf(user.tokens()),
-              user.hasPassword() ? "yes" : "no"));
+              (user.hasPassword() ? "yes" : "no") + (user.hasTotp() ? ", with TOTP" : "")));
     }
     return List.of(new TextTable(rows));
   }

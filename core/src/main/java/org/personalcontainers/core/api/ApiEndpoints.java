@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiEndpoint.Routing;
 import org.personalcontainers.core.app.AppChange;
+import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.doctor.DiagnosticReport;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.health.HealthReport;
@@ -718,6 +719,75 @@ public final class ApiEndpoints {
           .parameters(STACK, ApiParameters.NO_BACKUP, DRY_RUN)
           .body(AppChange.class)
           .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, ImageList> LIST_IMAGES =
+      declare("GET", "/v1/images", "List the pushed images on each node")
+          .role(VIEWER)
+          .returnsLarge(ImageList.class);
+  public static final ApiEndpoint<PushedImage, PushedImage.Missing> PUSH_IMAGE =
+      declare("POST", "/v1/images", "Store an image for all nodes, or list its missing chunks")
+          .role(DEPLOYER)
+          .body(PushedImage.class)
+          .idempotent()
+          .returns(PushedImage.Missing.class);
+  public static final ApiEndpoint<PushedImage.Chunk, NoBody> PUSH_IMAGE_CHUNK =
+      declare("POST", "/v1/image-chunks", "Store a part of an image")
+          .role(DEPLOYER)
+          .body(PushedImage.Chunk.class)
+          .idempotent()
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, ImageList.Pruned> PRUNE_IMAGES =
+      declare(
+              "DELETE",
+              "/v1/images",
+              "Delete the pushed images that are older than an hour and in no stored revision")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .returns(ImageList.Pruned.class);
+  public static final ApiEndpoint<NoBody, JobList> LIST_JOBS =
+      declare(
+              "GET",
+              "/v1/stacks/{stack}/jobs",
+              "List the scheduled jobs of a stack with their last runs")
+          .role(VIEWER)
+          .parameters(STACK)
+          .returns(JobList.class);
+  public static final ApiEndpoint<JobList.RunRequest, JobList.Run> RUN_JOB =
+      declare("POST", "/v1/stacks/{stack}/jobs", "Start a scheduled job now")
+          .role(DEPLOYER)
+          .parameters(STACK, DRY_RUN)
+          .body(JobList.RunRequest.class)
+          .returns(JobList.Run.class);
+  public static final ApiEndpoint<NoBody, AppSpec> GET_APP =
+      declare("GET", "/v1/apps/{stack}", "Get the settings of an app, without secret values")
+          .role(DEPLOYER)
+          .parameters(STACK)
+          .returns(AppSpec.class);
+  public static final ApiEndpoint<NoBody, Catalogue.Directory> GET_CATALOGUE_FILES =
+      declare(
+              "GET",
+              "/v1/catalogue/{stack}/files",
+              "Get the files of an entry that was added to the catalogue")
+          .role(DEPLOYER)
+          .parameters(STACK)
+          .returns(Catalogue.Directory.class);
+  public static final ApiEndpoint<Catalogue.Directory, NoBody> ADD_TO_CATALOGUE =
+      declare(
+              "PUT",
+              "/v1/catalogue/{stack}/files",
+              "Add an entry to the catalogue, or replace one that was added")
+          .role(ADMIN)
+          .parameters(STACK, DRY_RUN)
+          .body(Catalogue.Directory.class)
+          .idempotent()
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, NoBody> REMOVE_FROM_CATALOGUE =
+      declare(
+              "DELETE",
+              "/v1/catalogue/{stack}/files",
+              "Remove an entry that was added; its stack keeps running")
+          .role(ADMIN)
+          .parameters(STACK, DRY_RUN)
+          .returns(NoBody.class);
   public static final ApiEndpoint<NoBody, Catalogue> LIST_CATALOGUE =
       declare("GET", "/v1/catalogue", "List the built-in stacks")
           .role(VIEWER)
@@ -923,6 +993,23 @@ public final class ApiEndpoints {
           .parameters(USER, DRY_RUN)
           .body(UserList.RoleChange.class)
           .returns(UserList.User.class);
+  public static final ApiEndpoint<UserList.TotpSetup, NoBody> ENABLE_TOTP =
+      declare(
+              "PUT",
+              "/v1/users/{user}/totp",
+              "Require one-time codes with the password; only an admin can name another user")
+          .role(VIEWER)
+          .parameters(USER, DRY_RUN)
+          .body(UserList.TotpSetup.class)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, NoBody> DISABLE_TOTP =
+      declare(
+              "DELETE",
+              "/v1/users/{user}/totp",
+              "Turn off one-time codes; only an admin can name another user")
+          .role(VIEWER)
+          .parameters(USER, DRY_RUN)
+          .returns(NoBody.class);
   public static final ApiEndpoint<UserList.PasswordChange, NoBody> SET_PASSWORD =
       declare(
               "PUT",

@@ -9,7 +9,10 @@ import java.util.Optional;
  * @param code the code of a login link
  */
 public record BrowserLogin(
-    Optional<UserName> name, Optional<String> password, Optional<String> code) {
+    Optional<UserName> name,
+    Optional<String> password,
+    Optional<String> code,
+    Optional<String> totp) {
   @Override
   public String toString() {
     return "BrowserLogin[" + name + "]";

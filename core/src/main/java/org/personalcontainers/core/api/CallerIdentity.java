@@ -1,5 +1,7 @@
 package org.personalcontainers.core.api;
 
+import org.personalcontainers.core.spec.StoredDefault;
+
 /**
  * The client of a request, as the manager has authenticated it.
  *
@@ -13,7 +15,8 @@ public record CallerIdentity(
     String origin,
     Method method,
     boolean hasPassword,
-    boolean currentPasswordRequired) {
+    boolean currentPasswordRequired,
+    @StoredDefault("false") boolean hasTotp) {
   /** How a client has authenticated. */
   public enum Method {
     /** The client has sent no credentials. */

@@ -1,8 +1,12 @@
 package org.personalcontainers.core.api;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -18,8 +22,46 @@ public record Catalogue(List<Entry> entries) {
    * A built-in stack.
    *
    * @param deployed whether a stack with this name exists
+   * @param updateAvailable whether that stack was deployed from another version of this entry
+   * @param added whether a user has added the entry
    */
-  public record Entry(StackName name, String description, boolean deployed) {}
+  public record Entry(
+      StackName name,
+      String description,
+      boolean deployed,
+      Listing listing,
+      boolean updateAvailable,
+      boolean added) {}
+
+  /**
+   * The content of {@code x-catalogue}.
+   *
+   * @param tested whether its authors have run the stack
+   */
+  public record Listing(String title, String category, boolean tested) {
+    public static Listing of(String name, Map<String, String> keys) {
+      return new Listing(
+          keys.getOrDefault("title", name),
+          keys.getOrDefault("category", "Other"),
+          "true".equals(keys.get("tested")));
+    }
+  }
+
+  /** The files of an entry, each as gzip in base64. */
+  public record Directory(SortedMap<LocalFilePath, String> files) {
+    public static final String COMPOSE = "stack.yml";
+    public static final String README = "README.md";
+    public static final int MAX_BYTES = 100_000;
+
+    public Optional<byte[]> file(LocalFilePath path) {
+      return Optional.ofNullable(files.get(path)).map(GzipCodec::decode);
+    }
+
+    /** Returns an empty text for a missing file. */
+    public String text(String name) {
+      return new String(file(new LocalFilePath(name)).orElse(new byte[0]), StandardCharsets.UTF_8);
+    }
+  }
 
   /**
    * What a client needs to ask for the settings of a built-in stack.

@@ -8,6 +8,8 @@ public enum ErrorCode {
   BAD_REQUEST(400),
   /** The credentials are missing, invalid or revoked. */
   UNAUTHENTICATED(401),
+  /** The password is correct, but the one-time code is missing or wrong. */
+  TOTP_REQUIRED(401),
   FORBIDDEN(403),
   /** The resource does not exist. */
   NOT_FOUND(404),

@@ -8,6 +8,7 @@ import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * One revision of a stack with its compose file.
@@ -26,7 +27,8 @@ public record StackDetails(
     SortedMap<VariableName, String> settings,
     SortedMap<ServiceName, ServiceOverride> overrides,
     List<String> urls,
-    Optional<String> notes) {
+    Optional<String> notes,
+    @StoredDefault("[]") List<String> ports) {
   public StackDetails {
     settings = SortedCopies.copy(settings);
     overrides = SortedCopies.copy(overrides);

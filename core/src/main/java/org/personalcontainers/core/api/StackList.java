@@ -11,6 +11,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * All stacks, including those that were deployed directly with Docker.
@@ -79,6 +80,8 @@ public record StackList(
    * @param health the health check of the current deployment, if the stack is meant to run
    * @param startPeriodSeconds the longest time that the start periods of health checks give one of
    *     its services, whose replicas may start in turn; empty if it has no start period
+   * @param ports the published ports, such as 8080/tcp
+   * @param survivesNodeLoss whether other nodes can run it with its data; empty if that is unknown
    */
   public record Stack(
       StackName name,
@@ -88,7 +91,9 @@ public record StackList(
       List<Service> services,
       List<String> urls,
       Optional<HealthGate> health,
-      Optional<Long> startPeriodSeconds) {
+      Optional<Long> startPeriodSeconds,
+      @StoredDefault("[]") List<String> ports,
+      Optional<Boolean> survivesNodeLoss) {
     public Stack {
       services = List.copyOf(services);
       urls = List.copyOf(urls);
@@ -101,7 +106,17 @@ public record StackList(
     /** For a stack without URLs and without a health check. */
     public Stack(
         StackName name, State state, String note, Optional<Source> source, List<Service> services) {
-      this(name, state, note, source, services, List.of(), Optional.empty(), Optional.empty());
+      this(
+          name,
+          state,
+          note,
+          source,
+          services,
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          Optional.empty());
     }
   }
 
@@ -117,6 +132,8 @@ public record StackList(
     RUNNING,
     /** All tasks of a service that runs once have exited with code 0. */
     COMPLETED,
+    /** The service is a scheduled job. Its runs are listed separately. */
+    SCHEDULED,
     /** A service was scaled with Docker, so it does not run as deployed. */
     MODIFIED,
     /** The deployment or its health check is in progress. */

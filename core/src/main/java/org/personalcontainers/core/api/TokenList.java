@@ -56,7 +56,7 @@ public record TokenList(List<Token> tokens) {
       Optional<List<StackName>> stacks) {}
 
   /** A request for a session token. */
-  public record LoginRequest(UserName name, String password) {
+  public record LoginRequest(UserName name, String password, Optional<String> totp) {
     @Override
     public String toString() {
       return "LoginRequest[" + name + "]";

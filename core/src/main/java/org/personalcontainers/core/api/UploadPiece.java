@@ -1,10 +1,17 @@
 package org.personalcontainers.core.api;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * One piece of the content of a bind mount source. The client sends the pieces in order, and can
@@ -14,7 +21,25 @@ import org.personalcontainers.core.spec.InvalidValueException;
  * @param entries a directory must precede its content
  */
 public record UploadPiece(
-    BindSourcePath source, String id, boolean first, boolean last, List<UploadEntry> entries) {
+    BindSourcePath source,
+    String id,
+    boolean first,
+    boolean last,
+    List<UploadEntry> entries,
+    @StoredDefault("\"create\"") Mode mode) {
+  /** What happens if the path exists. */
+  public enum Mode {
+    /** Nothing is written. */
+    CREATE,
+    /**
+     * The entries are compared. For a file, the offset is its size and the content is its SHA-256
+     * hash.
+     */
+    COMPARE,
+    /** Files are added or replaced, and none is deleted. */
+    OVERWRITE
+  }
+
   /** Creating one file on a busy replicated volume can take half a second. */
   public static final int MAX_ENTRIES = 12;
 
@@ -61,6 +86,20 @@ public record UploadPiece(
     @Override
     public String toString() {
       return "UploadEntry[" + path + "]";
+    }
+  }
+
+  /** Returns the hash of the given number of bytes for {@link Mode#COMPARE}. */
+  public static String hash(ReadableByteChannel file, long size) throws IOException {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      ByteBuffer buffer = ByteBuffer.allocate(128 * 1024);
+      for (long read = 0; read < size && file.read(buffer.clear()) > 0; read += buffer.limit()) {
+        digest.update(buffer.flip());
+      }
+      return Base64.getEncoder().encodeToString(digest.digest());
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
     }
   }
 }

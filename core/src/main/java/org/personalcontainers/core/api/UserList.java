@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /** The users of the cluster, sorted by name. */
 public record UserList(List<User> users) {
@@ -15,7 +16,12 @@ public record UserList(List<User> users) {
    * @param role empty if the stored user cannot be read; such a user can only be removed
    */
   public record User(
-      UserName name, Optional<UserRole> role, int certificates, int tokens, boolean hasPassword) {}
+      UserName name,
+      Optional<UserRole> role,
+      int certificates,
+      int tokens,
+      boolean hasPassword,
+      @StoredDefault("false") boolean hasTotp) {}
 
   /**
    * A new user.
@@ -37,6 +43,21 @@ public record UserList(List<User> users) {
     @Override
     public String toString() {
       return "PasswordChange[***]";
+    }
+  }
+
+  /**
+   * Turns on one-time codes for logins with a password.
+   *
+   * @param secret 32 random base32 digits, which the client generates
+   * @param code a current code, which shows that the user's app has the secret
+   */
+  public record TotpSetup(String secret, String code) {
+    public static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+
+    @Override
+    public String toString() {
+      return "TotpSetup[***]";
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.personalcontainers.core.app.AppSpec.Limits;
 import org.personalcontainers.core.app.AppSpec.Mount;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
@@ -21,6 +22,7 @@ import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 
@@ -34,11 +36,13 @@ import org.personalcontainers.core.spec.StackName;
  * @param port the container's HTTP port
  * @param route the path prefix that is routed; an empty text removes it
  * @param health the path of the HTTP health check; an empty text removes it
- * @param logins adds USER:HASH, and removes by user
+ * @param logins adds USER:HASH or USER:PASSWORD, and removes by user
  * @param open removes all logins
  * @param volumes adds NAME:TARGET or PATH:TARGET, and removes by target
  * @param memory the limit of each container, such as 256M; 0 removes it, as for the CPUs
  * @param autoUpdate a policy, or off
+ * @param publish adds PORT:CONTAINER_PORT[/udp], and removes by PORT[/udp]
+ * @param secrets the cluster secrets to mount in /run/secrets
  */
 public record AppChange(
     Optional<String> image,
@@ -56,7 +60,9 @@ public record AppChange(
     Optional<String> memory,
     Optional<String> cpus,
     Optional<String> autoUpdate,
-    Optional<String> autoUpdateInterval) {
+    Optional<String> autoUpdateInterval,
+    Optional<ListChange> publish,
+    Optional<ListChange> secrets) {
   /** Removes items, then adds items. An added item replaces the one with the same key. */
   public record ListChange(List<String> add, List<String> remove) {
     public ListChange {
@@ -105,10 +111,55 @@ public record AppChange(
     field("memory", () -> new Limits(newMemory, Optional.empty()));
     Limits limits = field("cpus", () -> new Limits(newMemory, limit(cpus, app.limits().cpus())));
     Optional<AutoUpdate> updates = field("autoUpdate", () -> autoUpdate(app.autoUpdate()));
+    var ports =
+        field(
+            "publish",
+            () ->
+                merge(
+                    app.published(),
+                    publish,
+                    AppSpec.PublishedPort::new,
+                    AppSpec.PublishedPort::key));
+    var names =
+        field("secrets", () -> merge(app.secrets(), secrets, SecretName::new, SecretName::value));
     int count = replicas.orElse(app.replicas());
     return field(
         "replicas",
-        () -> new AppSpec(app.name(), newImage, web, environment, count, mounts, limits, updates));
+        () ->
+            new AppSpec(
+                app.name(),
+                newImage,
+                web,
+                environment,
+                count,
+                mounts,
+                limits,
+                updates,
+                ports,
+                names));
+  }
+
+  /** Returns this change with each added login converted. */
+  public AppChange mapLogins(UnaryOperator<List<String>> convert) {
+    return new AppChange(
+        image,
+        domains,
+        internal,
+        port,
+        route,
+        health,
+        logins.map(it -> new ListChange(convert.apply(it.add()), it.remove())),
+        open,
+        hsts,
+        env,
+        replicas,
+        volumes,
+        memory,
+        cpus,
+        autoUpdate,
+        autoUpdateInterval,
+        publish,
+        secrets);
   }
 
   /** Returns the values that this change sets. */

@@ -52,6 +52,14 @@ public final class AppComposeFile {
     lines.add("    image: " + escape(app.image()));
     addEnvironment(lines, app);
     addMounts(lines, app);
+    if (!app.published().isEmpty()) {
+      lines.add("    ports:");
+      app.published().forEach(port -> lines.add("      - \"" + port + "\""));
+    }
+    if (!app.secrets().isEmpty()) {
+      lines.add("    secrets:");
+      app.secrets().forEach(name -> lines.add("      - " + escape(name.value())));
+    }
     if (app.web().isPresent()) {
       lines.add("    networks: [" + NETWORK + "]");
     }
@@ -72,6 +80,10 @@ public final class AppComposeFile {
       lines.add("  " + NETWORK + ": {external: true}");
     }
     addVolumes(lines, app);
+    if (!app.secrets().isEmpty()) {
+      lines.add("secrets:");
+      app.secrets().forEach(name -> lines.add("  " + escape(name.value()) + ": {external: true}"));
+    }
     addSettings(lines, app.environment().secrets());
     return String.join("\n", lines) + "\n";
   }

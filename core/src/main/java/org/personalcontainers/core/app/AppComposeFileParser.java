@@ -17,6 +17,7 @@ import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.InternalIngress;
+import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
@@ -48,7 +49,9 @@ record AppComposeFileParser(StackName name, YamlNode document) {
             .map(UpdatePolicy::parse)
             .map(
                 policy ->
-                    new AutoUpdate(policy, text("deploy", "labels", AutoUpdate.INTERVAL_LABEL))));
+                    new AutoUpdate(policy, text("deploy", "labels", AutoUpdate.INTERVAL_LABEL))),
+        items("ports").map(AppSpec.PublishedPort::new).toList(),
+        items("secrets").map(SecretName::new).toList());
   }
 
   private Web web(String rule) {

@@ -21,8 +21,10 @@ import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StringValue;
 
 /**
  * An app: a stack that runs a single image.
@@ -37,7 +39,9 @@ public record AppSpec(
     int replicas,
     List<Mount> mounts,
     Limits limits,
-    Optional<AutoUpdate> autoUpdate) {
+    Optional<AutoUpdate> autoUpdate,
+    List<PublishedPort> published,
+    List<SecretName> secrets) {
   private static final int MAX_REPLICAS = 1_000;
 
   public AppSpec {
@@ -58,7 +62,9 @@ public record AppSpec(
         1,
         List.of(),
         Limits.NONE,
-        Optional.empty());
+        Optional.empty(),
+        List.of(),
+        List.of());
   }
 
   /** Returns the app with the changes that were made on the cluster, such as a scale. */
@@ -73,7 +79,9 @@ public record AppSpec(
         override.replicas().orElse(replicas),
         mounts,
         limits,
-        autoUpdate);
+        autoUpdate,
+        published,
+        secrets);
   }
 
   /** Returns whether the app is served on the internal entry point. */
@@ -208,6 +216,27 @@ public record AppSpec(
       if (port < 1 || port > MAX_PORT) {
         throw new InvalidValueException("invalid port " + port, "use a port from 1 to " + MAX_PORT);
       }
+    }
+  }
+
+  /** A port on the LAN, as PORT:CONTAINER_PORT or PORT:CONTAINER_PORT/udp. */
+  public record PublishedPort(String value) implements StringValue<PublishedPort> {
+    public PublishedPort {
+      value = value.replaceFirst("/tcp$", "").replaceFirst("^([0-9]+)(?=/|$)", "$1:$1");
+      if (!value.matches("[1-9][0-9]{0,4}:[1-9][0-9]{0,4}(/udp)?")) {
+        throw new InvalidValueException(
+            "invalid port " + quoted(value),
+            "use PORT:CONTAINER_PORT, such as 8080:80 or 53:53/udp");
+      }
+    }
+
+    String key() {
+      return value.replaceFirst(":[0-9]+", "");
+    }
+
+    @Override
+    public String toString() {
+      return value;
     }
   }
 

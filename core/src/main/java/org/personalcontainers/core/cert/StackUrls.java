@@ -1,6 +1,7 @@
 package org.personalcontainers.core.cert;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
@@ -15,6 +16,20 @@ public final class StackUrls {
   public static List<String> of(ComposeFile file, int internalPort) {
     return file.services().values().stream()
         .flatMap(service -> of(service.metadata().deployLabels(), internalPort).stream())
+        .toList();
+  }
+
+  /** Returns the published ports, such as 8080/tcp. */
+  public static List<String> ports(ComposeFile file) {
+    return file.services().values().stream()
+        .flatMap(service -> service.resources().ports().stream())
+        .flatMap(
+            port ->
+                port
+                    .published()
+                    .map(range -> range + "/" + port.protocol().name().toLowerCase(Locale.ROOT))
+                    .stream())
+        .distinct()
         .toList();
   }
 

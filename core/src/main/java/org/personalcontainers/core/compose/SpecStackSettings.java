@@ -96,19 +96,44 @@ public record SpecStackSettings(
     return new SpecStackSettings(settings, current);
   }
 
+  /**
+   * Returns whether the cluster computes the variable. The others come from the section
+   * "variables".
+   */
+  public static boolean isComputed(VariableName name) {
+    return name.value().startsWith("PCCTL_") || name.equals(DOMAIN_VARIABLE);
+  }
+
+  /** Keeps the shared variables of a stored revision, because only a deployment changes them. */
+  public SpecStackSettings withSharedOf(SpecStackSettings stored) {
+    SortedMap<VariableName, String> all = new TreeMap<>(stored.variables);
+    all.keySet().removeIf(SpecStackSettings::isComputed);
+    variables.forEach(
+        (name, text) -> {
+          if (isComputed(name)) {
+            all.put(name, text);
+          }
+        });
+    return new SpecStackSettings(settings, all);
+  }
+
   /** Returns the values that {@link #withVariables} can supply to a file that is not known yet. */
   public static VariableValues defaults(ClusterSpec spec, StackName stack) {
     return new SpecStackSettings(new TreeMap<>(), clusterVariables(spec, stack)).values();
   }
 
   /**
-   * Describes the internal entry point and the fixed LAN addresses. A stack with the name of a
-   * catalogue stack also gets the ingress domain. An instance under another name does not, because
-   * two instances cannot share their host names.
+   * Has the shared variables, and describes the internal entry point and the fixed LAN addresses. A
+   * stack with the name of a catalogue stack also gets the ingress domain. An instance under
+   * another name does not, because two instances cannot share their host names.
    */
   private static SortedMap<VariableName, String> clusterVariables(
       ClusterSpec spec, StackName stack) {
-    SortedMap<VariableName, String> variables = addressVariables(spec);
+    SortedMap<VariableName, String> variables = new TreeMap<>();
+    spec.variables()
+        .ifPresent(shared -> shared.forEach((name, text) -> variables.put(variable(name), text)));
+    variables.keySet().removeIf(name -> name.value().startsWith("PCCTL_"));
+    variables.putAll(addressVariables(spec));
     spec.ingress()
         .internal()
         .ifPresent(

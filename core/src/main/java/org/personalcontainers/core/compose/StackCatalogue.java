@@ -3,9 +3,15 @@ package org.personalcontainers.core.compose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.core.spec.StackName;
 
 /** The built-in stacks, packaged from the stacks/ directory. */
@@ -25,36 +31,40 @@ public final class StackCatalogue {
   public static final List<StackName> TUNNEL_STACKS =
       List.of(new StackName("cloudflared"), new StackName("tailscale"));
 
-  /** A test checks this list against the directory. */
-  public static final List<String> NAMES =
-      List.of(
-          "cloudflared",
-          "core",
-          "haproxy",
-          "httpd",
-          "influxdb",
-          "logging",
-          "monitoring",
-          "netdata",
-          "pihole",
-          "postgres",
-          "registry",
-          "tailscale",
-          "tracing",
-          "verdaccio",
-          "whoami",
-          "wireguard");
-
   private StackCatalogue() {}
+
+  /** Lists the directories that have a stack.yml. */
+  public static List<String> names() {
+    try {
+      Path location =
+          Path.of(StackCatalogue.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      try (FileSystem jar =
+              Files.isDirectory(location) ? null : FileSystems.newFileSystem(location);
+          Stream<Path> all =
+              Files.list(jar == null ? location.resolve("catalogue") : jar.getPath("catalogue"))) {
+        return all.map(path -> String.valueOf(path.getFileName()))
+            .filter(StackCatalogue::contains)
+            .sorted()
+            .toList();
+      }
+    } catch (IOException | URISyntaxException e) {
+      throw new IllegalStateException("cannot list the catalogue", e);
+    }
+  }
+
+  public static boolean contains(String name) {
+    return name.matches("[a-z0-9-]+")
+        && StackCatalogue.class.getResource("/catalogue/" + name + "/stack.yml") != null;
+  }
 
   /** Returns the compose file of a built-in stack, or empty if there is no such stack. */
   public static Optional<byte[]> find(String name) {
-    return NAMES.contains(name) ? read(name + "/stack.yml") : Optional.empty();
+    return contains(name) ? read(name + "/stack.yml") : Optional.empty();
   }
 
   /** Returns a file next to the compose file of a built-in stack, such as a config. */
   public static Optional<byte[]> file(String name, LocalFilePath path) {
-    return NAMES.contains(name) && !path.isOutside() ? read(name + "/" + path) : Optional.empty();
+    return contains(name) && !path.isOutside() ? read(name + "/" + path) : Optional.empty();
   }
 
   public static String readme(String name) {
@@ -70,7 +80,11 @@ public final class StackCatalogue {
 
   /** Returns the heading of the stack's README, without the stack name. */
   public static String description(String name) {
-    return readme(name).lines().findFirst().orElse("").replaceFirst("^# " + name + ": ", "");
+    return description(name, readme(name));
+  }
+
+  public static String description(String name, String readme) {
+    return readme.lines().findFirst().orElse("").replaceFirst("^# (" + name + ": )?", "");
   }
 
   private static Optional<byte[]> read(String path) {

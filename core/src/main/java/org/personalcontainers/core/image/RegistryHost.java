@@ -8,6 +8,11 @@ import org.personalcontainers.core.spec.StringValue;
 
 /** The host name and optional port of an image registry, such as {@code ghcr.io}. */
 public record RegistryHost(String value) implements StringValue<RegistryHost> {
+  /**
+   * The registry in the names of pushed images. It never resolves, so no server can supply them.
+   */
+  public static final String PUSHED = "pcctl.invalid";
+
   private static final Pattern PATTERN =
       Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}(?::[0-9]{1,5})?");
   private static final Set<String> DOCKER_HUB_ALIASES =

@@ -38,6 +38,9 @@ public sealed interface RegistryResponse {
     }
 
     public String problem(RegistryHost registry) {
+      if (registry.value().equals(RegistryHost.PUSHED)) {
+        return "the node has not loaded this pushed image";
+      }
       return switch (cause) {
         case LOGIN_REQUIRED ->
             "authentication is required by " + registry + ", or the repository does not exist";
@@ -52,6 +55,9 @@ public sealed interface RegistryResponse {
     }
 
     public String remedy(RegistryHost registry) {
+      if (registry.value().equals(RegistryHost.PUSHED)) {
+        return "check pcctl image ls, or push the image again";
+      }
       return switch (cause) {
         case LOGIN_REQUIRED, LOGIN_REJECTED ->
             "check the image name, or run: pcctl registry login " + registry;

@@ -22,7 +22,8 @@ public record ClusterSpec(
     Optional<AlertsSpec> alerts,
     Optional<BackupSpec> backup,
     Optional<MaintenanceSpec> maintenance,
-    SortedMap<StackName, StackSpec> stacks) {
+    SortedMap<StackName, StackSpec> stacks,
+    Optional<SortedMap<SettingName, String>> variables) {
   public ClusterSpec {
     nodes = SortedCopies.copy(nodes);
     networks = SortedCopies.copy(networks);
@@ -46,7 +47,8 @@ public record ClusterSpec(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            new TreeMap<>())
+            new TreeMap<>(),
+            Optional.empty())
         .toBuilder();
   }
 
@@ -104,6 +106,7 @@ public record ClusterSpec(
   /** Builds a modified copy. */
   public static final class Builder {
     private final ClusterName cluster;
+    private final Optional<SortedMap<SettingName, String>> variables;
     private SortedMap<NodeName, NodeSpec> nodes;
     private ManagerSelection managers;
     private SortedMap<NetworkName, NetworkSpec> networks;
@@ -118,6 +121,7 @@ public record ClusterSpec(
 
     private Builder(ClusterSpec from) {
       cluster = from.cluster;
+      variables = from.variables;
       nodes = from.nodes;
       managers = from.managers;
       networks = from.networks;
@@ -199,7 +203,8 @@ public record ClusterSpec(
           alerts,
           backup,
           maintenance,
-          stacks);
+          stacks,
+          variables);
     }
   }
 }

@@ -50,7 +50,9 @@ class AppComposeFileTest {
         2,
         List.of(),
         AppSpec.Limits.NONE,
-        Optional.empty());
+        Optional.empty(),
+        List.of(),
+        List.of());
   }
 
   private static Web web(String... domains) {
@@ -138,7 +140,9 @@ class AppComposeFileTest {
             1,
             List.of(mount),
             limits,
-            Optional.empty());
+            Optional.empty(),
+            List.of(),
+            List.of());
     ComposeFile file = parse(app, VariableValues.NONE);
     var labels = file.services().firstEntry().getValue().metadata().deployLabels();
     assertEquals(
@@ -240,7 +244,9 @@ class AppComposeFileTest {
                 -1,
                 List.of(),
                 AppSpec.Limits.NONE,
-                Optional.empty()));
+                Optional.empty(),
+                List.of(),
+                List.of()));
   }
 
   @ParameterizedTest

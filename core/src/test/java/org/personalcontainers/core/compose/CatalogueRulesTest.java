@@ -40,7 +40,7 @@ class CatalogueRulesTest {
       Map.of("core/traefik", "reaching a limit under load would interrupt every website");
 
   static List<String> stacks() {
-    return StackCatalogue.NAMES;
+    return StackCatalogue.names();
   }
 
   /** The VPN and the tunnels also need an address or an account. */
@@ -122,7 +122,10 @@ class CatalogueRulesTest {
       String version = defaults.find(new VariableName(tag.group(1))).orElseThrow().reveal();
       // PostgreSQL's versions have two parts.
       String exact = image.startsWith("postgres:") ? "\\d+\\.\\d+" : "v?\\d+\\.\\d+\\.\\d+.*";
-      assertTrue(version.matches(exact), image + " is " + version);
+      // Immich tags its database with the versions of its extensions.
+      assertTrue(
+          version.matches(exact) || image.contains("immich-app/postgres"),
+          image + " is " + version);
     }
   }
 

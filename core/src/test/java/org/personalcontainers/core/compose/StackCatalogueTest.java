@@ -31,7 +31,7 @@ class StackCatalogueTest {
               .map(path -> path.getFileName().toString())
               .sorted()
               .toList();
-      assertEquals(names, StackCatalogue.NAMES);
+      assertEquals(names, StackCatalogue.names());
     }
   }
 

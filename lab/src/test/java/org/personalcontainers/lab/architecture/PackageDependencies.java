@@ -94,7 +94,7 @@ record PackageDependencies(String root) {
                   "agent.status")),
           Map.entry("agent.status", Set.of()),
           Map.entry("agent.system", Set.of()),
-          Map.entry("agent.upload", Set.of()),
+          Map.entry("agent.upload", Set.of("agent.docker.client")),
           Map.entry("agent.usage", Set.of("agent.docker.client")),
           Map.entry("manager.access", Set.of("manager.cluster.join", "manager.store")),
           Map.entry(
@@ -129,6 +129,7 @@ record PackageDependencies(String root) {
                   "manager.workload.exec",
                   "manager.workload.ownership",
                   "manager.workload.registry",
+                  "manager.workload.schedule",
                   "manager.workload.secret",
                   "manager.workload.stack")),
           Map.entry(
@@ -292,6 +293,7 @@ record PackageDependencies(String root) {
                   "manager.workload.certificates",
                   "manager.workload.check",
                   "manager.workload.gate",
+                  "manager.workload.schedule",
                   "manager.workload.stack")),
           Map.entry(
               "manager.monitoring.metrics",
@@ -344,6 +346,7 @@ record PackageDependencies(String root) {
                   "manager.workload.certificates",
                   "manager.workload.gate",
                   "manager.workload.registry",
+                  "manager.workload.schedule",
                   "manager.workload.stack")),
           Map.entry(
               "manager.storage.heal",
@@ -419,6 +422,16 @@ record PackageDependencies(String root) {
                   "manager.store.secret",
                   "manager.workload.check",
                   "manager.workload.ownership",
+                  "manager.workload.stack")),
+          Map.entry(
+              "manager.workload.schedule",
+              Set.of(
+                  "manager.control.reconciler",
+                  "manager.control.request",
+                  "manager.control.state",
+                  "manager.store",
+                  "manager.store.events",
+                  "manager.workload.registry",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.exec",

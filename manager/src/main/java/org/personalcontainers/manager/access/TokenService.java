@@ -223,7 +223,20 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
           if (!user.password().equals(stored)) {
             throw wrongPassword();
           }
-          return withSession(user, hash, false);
+          Optional<Totp> used =
+              user.totp()
+                  .map(
+                      key ->
+                          key.accept(request.totp().orElse(""), users.now())
+                              .orElseThrow(
+                                  () ->
+                                      new UserRequestException(
+                                          ErrorCode.TOTP_REQUIRED,
+                                          request.totp().isEmpty()
+                                              ? "a one-time code is required"
+                                              : "the one-time code is wrong or was already used",
+                                          "enter the current code of your authenticator app")));
+          return withSession(user.withTotp(used), hash, false);
         });
   }
 

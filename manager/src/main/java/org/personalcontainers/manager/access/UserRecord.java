@@ -30,7 +30,8 @@ public record UserRecord(
     Optional<PasswordHasher.Hash> password,
     List<Token> tokens,
     Optional<PendingCode> enrollment,
-    @StoredDefault("[]") List<PendingLink> links) {
+    @StoredDefault("[]") List<PendingLink> links,
+    Optional<Totp> totp) {
   public UserRecord {
     keys = List.copyOf(keys);
     tokens = List.copyOf(tokens);
@@ -73,7 +74,14 @@ public record UserRecord(
 
   static UserRecord of(UserName name, UserRole role) {
     return new UserRecord(
-        name, role, List.of(), Optional.empty(), List.of(), Optional.empty(), List.of());
+        name,
+        role,
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 
   Optional<Token> token(String id) {
@@ -91,33 +99,37 @@ public record UserRecord(
   }
 
   UserRecord withRole(UserRole newRole) {
-    return new UserRecord(name, newRole, keys, password, tokens, enrollment, links);
+    return new UserRecord(name, newRole, keys, password, tokens, enrollment, links, totp);
   }
 
   UserRecord withEnrollment(PendingCode code) {
-    return new UserRecord(name, role, keys, password, tokens, Optional.of(code), links);
+    return new UserRecord(name, role, keys, password, tokens, Optional.of(code), links, totp);
   }
 
   /** Adds the key and consumes the enrollment code. */
   UserRecord enrolled(Key key) {
     List<Key> all = Stream.concat(keys.stream(), Stream.of(key)).toList();
-    return new UserRecord(name, role, all, password, tokens, Optional.empty(), links);
+    return new UserRecord(name, role, all, password, tokens, Optional.empty(), links, totp);
   }
 
   /** Sets the password, and removes the login links and all sessions but the given one. */
   UserRecord withPassword(PasswordHasher.Hash hash, String keptSession) {
-    return new UserRecord(name, role, keys, Optional.of(hash), tokens, enrollment, List.of())
+    return new UserRecord(name, role, keys, Optional.of(hash), tokens, enrollment, List.of(), totp)
         .withoutTokens(
             token -> token.kind() == TokenList.Kind.SESSION && !token.id().equals(keptSession));
   }
 
+  UserRecord withTotp(Optional<Totp> key) {
+    return new UserRecord(name, role, keys, password, tokens, enrollment, links, key);
+  }
+
   UserRecord withLinks(List<PendingLink> newLinks) {
-    return new UserRecord(name, role, keys, password, tokens, enrollment, newLinks);
+    return new UserRecord(name, role, keys, password, tokens, enrollment, newLinks, totp);
   }
 
   UserRecord withToken(Token token) {
     List<Token> all = Stream.concat(tokens.stream(), Stream.of(token)).toList();
-    return new UserRecord(name, role, keys, password, all, enrollment, links);
+    return new UserRecord(name, role, keys, password, all, enrollment, links, totp);
   }
 
   /** Removes the matching tokens and all tokens that were created with them. */
@@ -129,7 +141,7 @@ public record UserRecord(
       }
     }
     return new UserRecord(
-        name, role, keys, password, List.copyOf(rest.values()), enrollment, links);
+        name, role, keys, password, List.copyOf(rest.values()), enrollment, links, totp);
   }
 
   UserRecord withoutExpired(Instant now) {
@@ -140,7 +152,8 @@ public record UserRecord(
             password,
             tokens,
             enrollment.filter(code -> now.isBefore(code.expiresAt())),
-            links.stream().filter(link -> now.isBefore(link.expiresAt())).toList())
+            links.stream().filter(link -> now.isBefore(link.expiresAt())).toList(),
+            totp)
         .withoutTokens(token -> !now.isBefore(token.expiresAt()));
   }
 

@@ -10,6 +10,7 @@ import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
@@ -45,7 +46,8 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
             (name, user) ->
                 all.add(
                     user.map(UserService::summary)
-                        .orElseGet(() -> new UserList.User(name, Optional.empty(), 0, 0, false))));
+                        .orElseGet(
+                            () -> new UserList.User(name, Optional.empty(), 0, 0, false, false))));
     return new UserList(all);
   }
 
@@ -55,7 +57,8 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
         Optional.of(user.role()),
         user.keys().size(),
         user.tokens().size(),
-        user.password().isPresent());
+        user.password().isPresent(),
+        user.totp().isPresent());
   }
 
   /** Adds a user and returns its first enrollment code. */
@@ -209,6 +212,34 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
     users.update(name, user -> user.withPassword(hash, caller.credential()));
   }
 
+  /** Turns one-time codes on or off, and ends the user's other sessions. */
+  public void setTotp(Caller caller, UserName name, Optional<UserList.TotpSetup> setup) {
+    if (!caller.user().equals(Optional.of(name))) {
+      caller.require(UserRole.ADMIN, "changing the one-time codes of another user");
+    }
+    rejectToken(caller, "change one-time codes");
+    Optional<Totp> key =
+        setup.map(
+            it ->
+                Optional.of(new Totp(it.secret(), Long.MIN_VALUE))
+                    .filter(_ -> it.secret().matches("[A-Z2-7]{32}"))
+                    .flatMap(unused -> unused.accept(it.code(), users.now()))
+                    .orElseThrow(
+                        () ->
+                            new UserRequestException(
+                                ErrorCode.UNPROCESSABLE,
+                                "the code does not match the key",
+                                "enter the current code, and check the clocks of your device and the cluster")));
+    users.update(
+        name,
+        user ->
+            user.withTotp(key)
+                .withoutTokens(
+                    token ->
+                        token.kind() == TokenList.Kind.SESSION
+                            && !token.id().equals(caller.credential())));
+  }
+
   /** Describes the caller. A login link, like a certificate, can replace a forgotten password. */
   public CallerIdentity identity(Caller caller) {
     Optional<UserRecord> user = caller.user().flatMap(users::find);
@@ -222,7 +253,8 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
         caller.origin(),
         caller.method(),
         user.flatMap(UserRecord::password).isPresent(),
-        caller.hasToken() && !fromLink);
+        caller.hasToken() && !fromLink,
+        user.flatMap(UserRecord::totp).isPresent());
   }
 
   /** Removes a user with all of its credentials. */

@@ -18,10 +18,12 @@ import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.deploy.AddedCatalogue;
 import org.personalcontainers.manager.workload.deploy.AppDeployment;
 import org.personalcontainers.manager.workload.deploy.CatalogueStack;
 import org.personalcontainers.manager.workload.deploy.FormValues;
 import org.personalcontainers.manager.workload.deploy.PreparedDeployment;
+import org.personalcontainers.manager.workload.deploy.StackHistoryView;
 
 /** Endpoints that deploy an app, a built-in stack or compose text without local files. */
 record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
@@ -32,6 +34,24 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
             ApiEndpoints.GET_CATALOGUE_FORM,
             request -> CatalogueStack.of(context, request.path(ApiParameters.STACK)).form()),
         ApiRoute.of(ApiEndpoints.DEPLOY_FROM_CATALOGUE, this::deployFromCatalogue),
+        ApiRoute.of(
+            ApiEndpoints.GET_CATALOGUE_FILES,
+            request -> new AddedCatalogue(context).require(request.path(ApiParameters.STACK))),
+        ApiRoute.of(
+            ApiEndpoints.ADD_TO_CATALOGUE,
+            (request, files) -> new AddedCatalogue(context).add(request, stack(request), files)),
+        ApiRoute.of(
+            ApiEndpoints.REMOVE_FROM_CATALOGUE,
+            request -> new AddedCatalogue(context).remove(request, stack(request))),
+        ApiRoute.of(
+            ApiEndpoints.GET_APP,
+            request ->
+                FormValues.field(
+                    "stack",
+                    () ->
+                        new StackHistoryView(context, stack(request))
+                            .source()
+                            .requireApp(stack(request)))),
         ApiRoute.of(
             ApiEndpoints.CREATE_APP,
             (request, change) -> deploy(request, app(request, change).create(), false)),
@@ -53,7 +73,7 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
   }
 
   private AppDeployment app(ApiRequest request, AppChange change) {
-    return new AppDeployment(context, stack(request), change);
+    return new AppDeployment(context, stack(request), change.mapLogins(FormValues::hashLogins));
   }
 
   /** Throws unless this manager is the leader, before the stack's stored values are read. */

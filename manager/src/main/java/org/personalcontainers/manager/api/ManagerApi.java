@@ -138,13 +138,7 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new DeployFormEndpoints(context, stacks).all());
     routes.addAll(new StackLogEndpoints(context).all());
     StackTaskLookup tasks = new StackTaskLookup(context);
-    routes.add(
-        ApiRoute.of(
-            ApiEndpoints.LIST_STACK_TASKS,
-            request -> tasks.list(request.path(ApiParameters.STACK))));
-    routes.add(
-        ApiRoute.of(
-            ApiEndpoints.LIST_NODE_TASKS, request -> tasks.list(request.path(ApiParameters.NODE))));
+    routes.addAll(new WorkloadEndpoints(context, tasks).all());
     ExecRelay exec = new ExecRelay(context, tasks, new UserAuthenticator(users)::refresh);
     routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(new CertificateEndpoints(context).all());

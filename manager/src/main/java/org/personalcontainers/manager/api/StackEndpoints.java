@@ -140,7 +140,9 @@ record StackEndpoints(
             stack.services(),
             stack.urls(),
             stack.health(),
-            stack.startPeriodSeconds())
+            stack.startPeriodSeconds(),
+            stack.ports(),
+            stack.survivesNodeLoss())
         : stack;
   }
 
@@ -193,7 +195,8 @@ record StackEndpoints(
                 request,
                 edit,
                 setsEmail,
-                new ImageExistenceCheck(context, name)::validate,
+                new ImageExistenceCheck(context, name, apiRequest.isSet(ApiParameters.DRY_RUN))
+                    ::validate,
                 apiRequest));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     updateTracing(apiRequest);

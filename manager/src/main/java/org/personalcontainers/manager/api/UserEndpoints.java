@@ -56,6 +56,9 @@ record UserEndpoints(
         ApiRoute.of(ApiEndpoints.CREATE_ENROLLMENT, this::enroll),
         ApiRoute.of(ApiEndpoints.SET_USER_ROLE, this::setRole),
         ApiRoute.of(ApiEndpoints.SET_PASSWORD, this::setPassword),
+        ApiRoute.of(
+            ApiEndpoints.ENABLE_TOTP, (request, body) -> setTotp(request, Optional.of(body))),
+        ApiRoute.of(ApiEndpoints.DISABLE_TOTP, request -> setTotp(request, Optional.empty())),
         ApiRoute.of(ApiEndpoints.REMOVE_USER, this::remove),
         ApiRoute.of(ApiEndpoints.REDEEM_ENROLLMENT, this::redeem),
         ApiRoute.of(ApiEndpoints.COMPLETE_ENROLLMENT, this::complete),
@@ -145,6 +148,17 @@ record UserEndpoints(
     UserName name = request.path(ApiParameters.USER);
     users(request).setPassword(request.caller(), name, body);
     recordEvent(request, EventType.USER_PASSWORD_CHANGED, name, "set the password of user " + name);
+    return NoBody.INSTANCE;
+  }
+
+  private NoBody setTotp(ApiRequest request, Optional<UserList.TotpSetup> setup) {
+    UserName name = request.path(ApiParameters.USER);
+    users(request).setTotp(request.caller(), name, setup);
+    recordEvent(
+        request,
+        EventType.USER_TOTP_CHANGED,
+        name,
+        "turned " + (setup.isPresent() ? "on" : "off") + " one-time codes for user " + name);
     return NoBody.INSTANCE;
   }
 
@@ -254,7 +268,9 @@ record UserEndpoints(
     } else if (body.code().isEmpty() && body.name().isPresent() && body.password().isPresent()) {
       issued =
           tokens(request)
-              .login(new TokenList.LoginRequest(body.name().get(), body.password().get()), origin);
+              .login(
+                  new TokenList.LoginRequest(body.name().get(), body.password().get(), body.totp()),
+                  origin);
     } else {
       throw ApiException.badRequest(
           "invalid login request", "send either a name and a password, or a code");

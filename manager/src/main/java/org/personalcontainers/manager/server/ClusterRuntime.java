@@ -55,7 +55,9 @@ import org.personalcontainers.manager.workload.certificates.CertificateControlle
 import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
 import org.personalcontainers.manager.workload.gate.HealthGateController;
 import org.personalcontainers.manager.workload.registry.ImageUpdateController;
+import org.personalcontainers.manager.workload.registry.PushedImages;
 import org.personalcontainers.manager.workload.registry.RegistryController;
+import org.personalcontainers.manager.workload.schedule.JobController;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
@@ -188,6 +190,16 @@ final class ClusterRuntime implements AutoCloseable {
             "schedule maintenance",
             observers.log(),
             new MaintenanceScheduler(service)::runPass),
+        PeriodicTask.every(
+            PushedImages.INTERVAL,
+            "load pushed images",
+            observers.log(),
+            new PushedImages(service.context())::runPass),
+        PeriodicTask.every(
+            JobController.INTERVAL,
+            "run scheduled jobs",
+            observers.log(),
+            new JobController(service.context())::runPass),
         PeriodicTask.every(
             interval,
             "update DNS records",

@@ -68,6 +68,18 @@ class ApiRolesTest {
       viewer GET /v1/maintenance
       admin POST /v1/maintenance
       admin POST /v1/rebalance
+      viewer GET /v1/images
+      deployer POST /v1/images
+      deployer POST /v1/image-chunks
+      admin DELETE /v1/images
+      viewer GET /v1/stacks/{stack}/jobs
+      deployer POST /v1/stacks/{stack}/jobs
+      deployer GET /v1/apps/{stack}
+      deployer GET /v1/catalogue/{stack}/files
+      admin PUT /v1/catalogue/{stack}/files
+      admin DELETE /v1/catalogue/{stack}/files
+      viewer PUT /v1/users/{user}/totp
+      viewer DELETE /v1/users/{user}/totp
       admin PUT /v1/spec/maintenance
       viewer GET /v1/secrets
       viewer PUT /v1/users/{user}/password
@@ -198,6 +210,10 @@ class ApiRolesTest {
         } else if (LEVELS.indexOf(required) > LEVELS.indexOf(role.label())) {
           assertEquals(403, response.status(), context);
           assertTrue(context.contains("requires the " + required + " role"), context);
+        } else if (endpoint.equals(ApiEndpoints.DISABLE_TOTP)
+            && (role != UserRole.ADMIN || !client.equals(certificate))) {
+          // The request names another user.
+          assertEquals(403, response.status(), context);
         } else {
           assertFalse(Set.of(401, 403).contains(response.status()), context);
         }
@@ -290,6 +306,8 @@ class ApiRolesTest {
   void deployerEndpointsWithoutStackAreKnown() {
     assertEquals(
         Set.of(
+            ApiEndpoints.PUSH_IMAGE,
+            ApiEndpoints.PUSH_IMAGE_CHUNK,
             ApiEndpoints.SEND_EXEC_INPUT,
             ApiEndpoints.SET_SECRET,
             ApiEndpoints.ROTATE_SECRET,

@@ -227,13 +227,16 @@ class BrowserSessionTest {
 
   static ApiCall<?, ?> login(String code) {
     return ApiEndpoints.BROWSER_LOGIN.call(
-        new BrowserLogin(Optional.empty(), Optional.empty(), Optional.of(code)));
+        new BrowserLogin(Optional.empty(), Optional.empty(), Optional.of(code), Optional.empty()));
   }
 
   static ApiCall<?, ?> passwordLogin() {
     return ApiEndpoints.BROWSER_LOGIN.call(
         new BrowserLogin(
-            Optional.of(new UserName("anna")), Optional.of(PASSWORD), Optional.empty()));
+            Optional.of(new UserName("anna")),
+            Optional.of(PASSWORD),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   private static ApiCall<?, ?> setPassword(String user) {

@@ -277,7 +277,7 @@ class DeployFormsTest {
             .replace("media:", "pihole: '2', media:");
     users.ok(ROOT, ApiEndpoints.APPLY_SPEC.call(new SpecRevision(spec.revision(), yaml)));
     List<Catalogue.Entry> entries = users.ok(ROOT, ApiEndpoints.LIST_CATALOGUE.call()).entries();
-    assertEquals(StackCatalogue.NAMES.size(), entries.size());
+    assertEquals(StackCatalogue.names().size(), entries.size());
     for (Catalogue.Entry entry : entries) {
       String name = entry.name().value();
       Map<String, String> values = new TreeMap<>();

@@ -168,7 +168,8 @@ class StackFilesTest {
             "a".repeat(32),
             true,
             true,
-            List.of(new UploadPiece.UploadEntry("", 0755, 0, Optional.empty())));
+            List.of(new UploadPiece.UploadEntry("", 0755, 0, Optional.empty())),
+            UploadPiece.Mode.CREATE);
     assertEquals(
         status,
         users.status(

@@ -341,6 +341,7 @@ class UserApiTest {
   }
 
   private static ApiCall<?, TokenList.Created> login(String user, String password) {
-    return ApiEndpoints.LOGIN.call(new TokenList.LoginRequest(new UserName(user), password));
+    return ApiEndpoints.LOGIN.call(
+        new TokenList.LoginRequest(new UserName(user), password, Optional.empty()));
   }
 }

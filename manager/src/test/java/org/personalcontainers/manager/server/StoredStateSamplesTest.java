@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.personalcontainers.core.api.Catalogue;
 import org.personalcontainers.core.api.DynamicDnsStatus;
+import org.personalcontainers.core.api.JobList;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.api.StackOwners;
 import org.personalcontainers.core.backup.RepositoryAccess;
@@ -92,6 +94,8 @@ final class StoredStateSamplesTest {
           json("history", RevisionList.Revision.class),
           json("image-update", ImageUpdateRecord.class),
           text("invited", MemberId::parse),
+          json("jobs", JobList.class),
+          json("catalogue", Catalogue.Directory.class),
           json("key", JoinKeyRecord.class),
           json("maintenance", MaintenanceRecord.class),
           json("dynamic-dns", DynamicDnsStatus.class),

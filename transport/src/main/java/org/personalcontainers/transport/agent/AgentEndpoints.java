@@ -23,8 +23,11 @@ import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.ExecEvent;
 import org.personalcontainers.core.api.ExecInput;
+import org.personalcontainers.core.api.ImageList;
+import org.personalcontainers.core.api.JobList;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeTasks;
+import org.personalcontainers.core.api.PushedImage;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.api.UploadResult;
@@ -184,6 +187,18 @@ public final class AgentEndpoints {
       declare("POST", "/v1/registry", "Run a request about images or registries")
           .body(RegistryRequest.class)
           .returns(RegistryResponse.class);
+  public static final ApiEndpoint<PushedImage.Write, PushedImage.Missing> WRITE_IMAGE =
+      declare("POST", "/v1/images", "Store a pushed image or a chunk")
+          .body(PushedImage.Write.class)
+          .returns(PushedImage.Missing.class);
+  public static final ApiEndpoint<PushedImage.Load, ImageList.NodeImages> LOAD_IMAGES =
+      declare("POST", "/v1/images/load", "Load the pushed images in the background, and list them")
+          .body(PushedImage.Load.class)
+          .returnsLarge(ImageList.NodeImages.class);
+  public static final ApiEndpoint<JobList.AgentRequest, JobList.Run> ADVANCE_JOB =
+      declare("POST", "/v1/job-runs", "Start a pending run of a scheduled job, and get its state")
+          .body(JobList.AgentRequest.class)
+          .returns(JobList.Run.class);
   public static final ApiEndpoint<NoBody, ProbeResponse> PROBE_INTERNAL_INGRESS =
       declare("GET", "/v1/internal-ingress/probe", "Send a request to the internal entry point")
           .parameters(HTTP_HOST, HTTP_PATH)

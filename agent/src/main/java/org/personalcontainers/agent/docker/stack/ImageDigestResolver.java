@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
+import org.personalcontainers.core.api.PushedImage;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -113,7 +114,7 @@ final class ImageDigestResolver {
   }
 
   private CompletableFuture<String> resolve(String image, List<RegistryCredential> credentials) {
-    return image.contains("@")
+    return image.contains("@") || PushedImage.isPushed(image)
         ? CompletableFuture.completedFuture(image)
         : digest(image, RegistryCredential.find(credentials, image))
             .thenApply(resolved -> resolved.map(digest -> image + "@" + digest).orElse(image));

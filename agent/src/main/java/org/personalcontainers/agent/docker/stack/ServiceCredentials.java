@@ -107,7 +107,9 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
 
   private boolean isOutdated(SwarmStackService service) {
     Rollout rollout = service.status().rollout();
-    return rollout != Rollout.UPDATING
+    // A scheduled job gets the credential with each run.
+    return !service.isScheduled()
+        && rollout != Rollout.UPDATING
         && rollout != Rollout.ROLLING_BACK
         && !service
             .registryLogin()
@@ -138,7 +140,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
                 state -> state.equals("complete") || (service.isJob() && state.equals("running")));
   }
 
-  private DockerApiResponse update(DockerApiClient api, SwarmStackService service) {
+  DockerApiResponse update(DockerApiClient api, SwarmStackService service) {
     Optional<RegistryCredential> credential = find(service.image());
     JsonNode spec = service.json().path("Spec").deepCopy();
     ObjectNode labels = spec.withObject("/Labels");

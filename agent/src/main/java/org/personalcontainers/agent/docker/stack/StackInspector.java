@@ -101,7 +101,7 @@ public final class StackInspector {
     unstable.retainAll(watched);
     Predicate<SwarmStackService> needsTasks =
         isAnyNodeNotReady(nodes) || isAnyNodeInactive(nodes)
-            ? service -> true
+            ? service -> !service.isScheduled()
             : service -> mayBeMiscounted(service) || watched.contains(service.id());
     return Stream.concat(
             services.stream().filter(needsTasks.negate()),

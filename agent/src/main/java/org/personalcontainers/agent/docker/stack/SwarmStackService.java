@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.TraefikLabels;
@@ -55,12 +56,28 @@ public record SwarmStackService(
       return Optional.empty();
     }
     return InvalidValueException.ifValid(
-        () ->
-            new SwarmStackService(
-                new StackName(stack),
-                new ServiceName(name.substring(stack.length() + 1)),
-                status(service, spec),
-                service));
+            () ->
+                new SwarmStackService(
+                    new StackName(stack),
+                    new ServiceName(name.substring(stack.length() + 1)),
+                    status(service, spec),
+                    service))
+        .map(it -> it.isScheduled() ? it.idle() : it);
+  }
+
+  boolean isScheduled() {
+    return json.at("/Spec/Labels").has(JobSchedule.LABEL);
+  }
+
+  /** The runs of a scheduled job say nothing about its deployment, and are reported separately. */
+  private SwarmStackService idle() {
+    return with(
+        status.toBuilder()
+            .desired(0)
+            .running(0)
+            .replicas(Optional.of(0))
+            .rollout(Rollout.STEADY)
+            .build());
   }
 
   private static ServiceStatus status(JsonNode service, JsonNode spec) {
@@ -224,6 +241,9 @@ public record SwarmStackService(
     copy.set("UpdateStatus", json.path("UpdateStatus"));
     ObjectNode copySpec = copy.putObject("Spec");
     copySpec.set("Mode", spec.path("Mode"));
+    if (isScheduled()) {
+      copySpec.putObject("Labels").put(JobSchedule.LABEL, "");
+    }
     ObjectNode task = copySpec.putObject("TaskTemplate");
     task.set("ContainerSpec", containerSpec());
     task.set("RestartPolicy", spec.path("TaskTemplate").path("RestartPolicy"));

@@ -19,7 +19,7 @@ final class ComposeSchema {
   static final ValueSchema TEXTS = new ListOf(ScalarType.TEXT);
   private static final ValueSchema TEXT_OR_TEXTS = anyOf(ScalarType.TEXT, TEXTS);
   private static final ValueSchema TEXT_BY_NAME = new AnyKeys(ScalarType.LABEL);
-  private static final ValueSchema LABELS = anyOf(TEXTS, TEXT_BY_NAME);
+  static final ValueSchema LABELS = anyOf(TEXTS, TEXT_BY_NAME);
   private static final ValueSchema EXTERNAL =
       anyOf(MappingSchemaBuilder.of(ScalarType.TEXT, "name").build(), ScalarType.OPTIONAL_FLAG);
 
@@ -50,6 +50,11 @@ final class ComposeSchema {
         .and(ScalarType.FLAG, "init", "read_only", "stdin_open", "tty")
         .and(ScalarType.OPTIONAL_FLAG, OnlyIfFilter.KEY, OnlyIfFilter.UNLESS)
         .and(ScalarType.COUNT, "oom_score_adj")
+        .and(
+            anyOf(
+                ScalarType.TEXT,
+                MappingSchemaBuilder.of(ScalarType.TEXT, "cron", "time_zone").build()),
+            ServiceKeyTranslator.SCHEDULE)
         .and(ScalarType.DURATION, "stop_grace_period")
         .and(TEXT_OR_TEXTS, "command", "entrypoint", "dns", "dns_search", "tmpfs")
         .and(anyOf(ScalarType.TEXT, new ListOf(anyOf(ScalarType.TEXT, envFile()))), "env_file")

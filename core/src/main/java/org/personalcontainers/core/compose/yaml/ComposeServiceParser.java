@@ -122,13 +122,9 @@ final class ComposeServiceParser {
           .add(
               node.path(),
               entry.position(),
+              hasBuild ? "the image of this service must be built" : "image is missing",
               hasBuild
-                  ? "image is missing: swarm does not build images, so the image must be built and"
-                      + " pushed to a registry"
-                  : "image is missing",
-              hasBuild
-                  ? "add image: REGISTRY/NAME:TAG next to build:, and run: docker compose build"
-                      + " --push"
+                  ? "run: pcctl stack deploy --build"
                   : "add an image, such as image: nginx:1.29");
     }
     return image.flatMap(child -> value(child, ComposeServiceParser::image));

@@ -66,7 +66,10 @@ public final class ComposeYaml {
         new ProfileFilter(normalizer, diagnostics, all)
             .apply(new ExtendsResolver(diagnostics, tree).resolve());
     Optional<YamlNode> normalized =
-        normalizer.normalize(KeyPath.ROOT, ComposeSchema.DOCUMENT, enabled);
+        normalizer.normalize(
+            KeyPath.ROOT,
+            ComposeSchema.DOCUMENT,
+            ServiceBuilds.apply(enabled, normalizer, diagnostics, all));
     YamlNode.Mapping document =
         normalized.orElse(enabled) instanceof YamlNode.Mapping mapping ? mapping : enabled;
     YamlNode.Mapping routed =

@@ -13,6 +13,7 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
@@ -70,6 +71,10 @@ public record RenderedServices(ComposeFile file) {
   public boolean runsOnce(ServiceName service) {
     return mode(service).endsWith("-job")
         || file.deploySetting(service, "restart_policy", "condition").equals(Optional.of("none"));
+  }
+
+  public Optional<JobSchedule> schedule(ServiceName service) {
+    return Optional.ofNullable(file.services().get(service)).flatMap(JobSchedule::of);
   }
 
   /** Returns empty unless the service's mode is "replicated". */

@@ -29,6 +29,9 @@ public record ServiceFieldDiff(Version before, Version after) {
   private static final Set<String> ATTACHMENTS =
       Set.of("ports", "volumes", "networks", "configs", "secrets");
 
+  private static final String MAIN_FIELDS =
+      "image|ports.*|environment.*|deploy\\.(replicas|resources.*|labels.*\\.(rule|server\\.port|schedule))";
+
   /** Labels that the cluster manages. */
   private static final Set<String> INTERNAL_FIELDS =
       Set.of(
@@ -75,6 +78,17 @@ public record ServiceFieldDiff(Version before, Version after) {
       }
     }
     return changes;
+  }
+
+  /** Returns the main settings of a new service. */
+  public static List<ServiceFieldChange> ofNew(Version version, ServiceName service) {
+    ServiceFieldDiff diff = new ServiceFieldDiff(version, version);
+    return fields(version.document, service).entrySet().stream()
+        .filter(field -> field.getKey().matches(MAIN_FIELDS))
+        .map(
+            field ->
+                diff.change(service, field.getKey(), Optional.empty(), item(field.getValue(), 0)))
+        .toList();
   }
 
   private static List<String> difference(List<String> values, List<String> others) {

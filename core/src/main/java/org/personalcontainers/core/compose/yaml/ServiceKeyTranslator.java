@@ -2,13 +2,19 @@ package org.personalcontainers.core.compose.yaml;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import org.personalcontainers.core.compose.JobSchedule;
+import org.personalcontainers.core.spec.CronSchedule;
+import org.personalcontainers.core.spec.TimeZoneName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /** Replaces the service keys of docker compose with their equivalents under {@code deploy}. */
 record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
+  static final String SCHEDULE = "x-schedule";
   private static final String DEPENDS_ON = "depends_on";
 
   /** A service key and the path that replaces it. */
@@ -33,6 +39,9 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
           }
           // Services in one network reach all ports of each other, so expose changes nothing.
           result = YamlTreeEdits.without(result, "expose");
+          if (node.child(SCHEDULE).isPresent()) {
+            return scheduled(node, result);
+          }
           return jobs.contains(node.path()) ? asJob(node, result) : result;
         });
   }
@@ -63,6 +72,68 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
         "to confirm this, add deploy: {mode: replicated-job}");
     return YamlTreeEdits.update(
         service, "deploy", deploy -> YamlTreeEdits.withDefault(deploy, "mode", "replicated-job"));
+  }
+
+  /** The service has no task until the leader starts a run, and swarm never repeats one. */
+  private YamlNode.Mapping scheduled(ComposeNode node, YamlNode.Mapping service) {
+    ComposeNode schedule = node.child(SCHEDULE).orElseThrow();
+    Map<String, String> labels = new TreeMap<>();
+    schedule
+        .child("cron")
+        .orElse(schedule)
+        .scalar()
+        .ifPresentOrElse(
+            cron ->
+                diagnostics
+                    .parse(schedule.path(), cron, CronSchedule::new)
+                    .ifPresent(it -> labels.put(JobSchedule.LABEL, it.value())),
+            () ->
+                diagnostics.reject(
+                    schedule.path(),
+                    schedule.tree(),
+                    "cron is missing",
+                    "add a schedule, such as cron: \"0 3 * * *\""));
+    schedule
+        .child("time_zone")
+        .flatMap(ComposeNode::scalar)
+        .flatMap(zone -> diagnostics.parse(schedule.path(), zone, TimeZoneName::new))
+        .ifPresent(it -> labels.put(JobSchedule.ZONE_LABEL, it.value()));
+    for (String key : List.of("mode", "replicas", "restart_policy", "update_config")) {
+      node.descendant("deploy", key)
+          .ifPresent(
+              it ->
+                  diagnostics.reject(
+                      it.path(),
+                      it.tree(),
+                      key + " cannot be used with " + SCHEDULE,
+                      "remove it; each run is one task, which is not restarted"));
+    }
+    return YamlTreeEdits.update(
+        YamlTreeEdits.without(YamlTreeEdits.without(service, SCHEDULE), "restart"),
+        "deploy",
+        deploy -> {
+          YamlNode.Mapping result =
+              YamlTreeEdits.with(
+                  deploy,
+                  "replicas",
+                  new YamlNode.Scalar(deploy.position(), "0", YamlNode.Style.PLAIN));
+          result =
+              put(
+                  result,
+                  List.of("restart_policy", "condition"),
+                  YamlTreeEdits.text(deploy.position(), "none"));
+          result =
+              put(
+                  result,
+                  List.of("update_config", "order"),
+                  YamlTreeEdits.text(deploy.position(), "stop-first"));
+          result =
+              put(
+                  result,
+                  List.of("update_config", "failure_action"),
+                  YamlTreeEdits.text(deploy.position(), "continue"));
+          return YamlTreeEdits.withSettings(result, "labels", labels);
+        });
   }
 
   private YamlNode.Mapping withoutDependencies(ComposeNode node, YamlNode.Mapping service) {

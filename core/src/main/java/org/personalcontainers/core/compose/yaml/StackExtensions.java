@@ -1,6 +1,7 @@
 package org.personalcontainers.core.compose.yaml;
 
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.VariableValue;
@@ -42,6 +43,12 @@ public final class StackExtensions {
         : Optional.empty();
   }
 
+  /** Returns the keys of {@code x-catalogue}. */
+  public static SortedMap<String, String> listing(String text) {
+    return ComposeLabels.of(
+        new ComposeNode(KeyPath.ROOT, ComposeYaml.tree(text)).child("x-catalogue"));
+  }
+
   public static boolean mentionsRegistryLogin(String text) {
     return text.contains(REGISTRY_LOGIN);
   }
@@ -52,13 +59,13 @@ public final class StackExtensions {
     parseLogin(tree, normalizer, diagnostics);
   }
 
-  private interface Parser<T> {
+  interface Parser<T> {
     Optional<T> parse(
         YamlNode.Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics);
   }
 
   /** Errors are ignored, because {@link ComposeYaml#parse} has reported them. */
-  private static <T> Optional<T> read(
+  static <T> Optional<T> read(
       String text, VariableValues values, UnaryOperator<VariableValue> filter, Parser<T> parser) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
     if (!(SourceText.of(text, context) instanceof SourceText.Lines(var lines))) {

@@ -102,8 +102,8 @@ final class UnsupportedKeys {
     ignore(
         rules,
         "build",
-        "swarm only pulls images, so the image must be built and pushed to a registry",
-        "after each change, run: docker compose build --push");
+        "the nodes pull the image from its registry",
+        "to build and push it instead, run: pcctl stack deploy --build");
     ignore(
         rules,
         "privileged",

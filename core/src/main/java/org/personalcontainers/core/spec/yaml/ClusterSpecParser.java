@@ -3,6 +3,7 @@ package org.personalcontainers.core.spec.yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.personalcontainers.core.spec.AlertsSpec;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.ClusterName;
@@ -12,6 +13,7 @@ import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.ManagerSelection;
+import org.personalcontainers.core.spec.SettingName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.spec.StorageSpec;
@@ -54,6 +56,8 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
           MaintenanceParser.KEYS,
           ClusterSpec::maintenance,
           "{window: \"Sun 04:00\"}");
+  static final String VARIABLES =
+      KEYS.optionalCollection("variables", NamedEntries.TEXT.byName(), ClusterSpec::variables);
   static final String STACKS =
       KEYS.collection("stacks", StacksParser.KEYS.byName(), ClusterSpec::stacks);
 
@@ -74,6 +78,8 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
     Optional<MaintenanceSpec> maintenance =
         root.readIfPresent(MAINTENANCE).map(MaintenanceParser::parse);
     SortedMap<StackName, StackSpec> stacks = new StacksParser(context).parse(root);
+    SortedMap<SettingName, String> variables = new TreeMap<>();
+    new StacksParser(context).settings(root, VARIABLES, variables);
     if (!context.isEmpty()) {
       return new ClusterSpecResult.Invalid(context.problems());
     }
@@ -90,7 +96,8 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
             alerts,
             backup,
             maintenance,
-            stacks);
+            stacks,
+            Optional.of(variables).filter(it -> !it.isEmpty()));
     return new ClusterSpecResult.Valid(spec, context.origins());
   }
 }

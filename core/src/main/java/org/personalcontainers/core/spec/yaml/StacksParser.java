@@ -46,18 +46,18 @@ record StacksParser(ParseContext context) {
     String example = path.last() + ": {set: {traefik_version: v3.7.15}}";
     MappingReader.mapping(context, path, entry.value(), example)
         .map(mapping -> new MappingReader(context, path, mapping, KEYS.names()))
-        .ifPresent(fields -> settings(fields, settings));
+        .ifPresent(fields -> settings(fields, SET, settings));
     return name.map(stack -> new StackSpec(stack, settings));
   }
 
-  private void settings(MappingReader stack, SortedMap<SettingName, String> settings) {
-    Optional<YamlNode.Mapping> mapping = stack.mapping(SET, "set: {traefik_version: v3.7.15}");
+  void settings(MappingReader stack, String key, SortedMap<SettingName, String> settings) {
+    Optional<YamlNode.Mapping> mapping = stack.mapping(key, key + ": {traefik_version: v3.7.15}");
     for (Entry entry : mapping.map(YamlNode.Mapping::entries).orElse(List.of())) {
-      KeyPath path = stack.path(SET).key(entry.key());
+      KeyPath path = stack.path(key).key(entry.key());
       Optional<SettingName> name = NamedEntries.key(context, path, entry, SettingName::new);
       Optional<String> value = NamedEntries.text(context, path, entry);
       name.ifPresent(setting -> value.ifPresent(text -> settings.put(setting, text)));
     }
-    stack.recordOrigin(SET);
+    stack.recordOrigin(key);
   }
 }

@@ -39,9 +39,11 @@ import org.personalcontainers.transport.agent.AgentEndpoints;
 /** Starts maintenance operations on the leader. */
 public record MaintenanceService(
     ApiContext context, NodeName self, Supplier<Optional<HealthMonitor>> health) {
-  /** An unfinished upgrade causes these, and another upgrade resolves them. */
+  /**
+   * An unfinished upgrade causes these, and another upgrade resolves them. A drain can fail a job.
+   */
   private static final List<FindingCode> IGNORED =
-      List.of(FindingCode.MIXED_VERSIONS, FindingCode.OPERATION_FAILED);
+      List.of(FindingCode.MIXED_VERSIONS, FindingCode.OPERATION_FAILED, FindingCode.JOB_FAILED);
 
   public MaintenanceStatus status() {
     MaintenanceSpec settings = context.state().spec().maintenanceOrDefault();

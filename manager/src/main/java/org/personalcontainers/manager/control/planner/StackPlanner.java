@@ -51,7 +51,7 @@ final class StackPlanner implements ResourcePlanner {
   }
 
   private static String deployCommand(StackName name) {
-    return StackCatalogue.NAMES.contains(name.value())
+    return StackCatalogue.contains(name.value())
         ? "pcctl stack deploy " + name
         : "pcctl stack deploy FILE --name " + name;
   }

@@ -45,6 +45,7 @@ final class HealthChecks {
           // Services and certificates
           new DeploymentHealthCheck(),
           new ServiceHealthCheck(),
+          new JobHealthCheck(),
           new CertificateHealthCheck(),
           new IngressHealthCheck(),
           new RequestPathHealthCheck(),

@@ -53,6 +53,7 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
           "registry",
           "certificate",
           "acme-account",
+          "catalogue",
           "stack-owners",
           "stack-passwords");
 

@@ -33,6 +33,7 @@ public final class StoreEncryption implements EncryptionKeyHolder {
           "stack-file",
           "stack-passwords",
           "stack-pending",
+          "catalogue",
           "backup",
           "secret",
           "registry",

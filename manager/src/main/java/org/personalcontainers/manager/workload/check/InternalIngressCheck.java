@@ -101,7 +101,7 @@ public record InternalIngressCheck(IngressSpec ingress) {
   private static Optional<Mismatch> mismatch(
       PlanningInput input, StackName name, StackRevision revision) {
     if (revision.hasOutdatedVariables(input.spec(), input.stacks(), name)) {
-      String source = StackCatalogue.NAMES.contains(revision.file()) ? revision.file() : "FILE";
+      String source = StackCatalogue.contains(revision.file()) ? revision.file() : "FILE";
       return Optional.of(
           new Mismatch(
               name,

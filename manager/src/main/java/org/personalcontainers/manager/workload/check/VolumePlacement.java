@@ -32,7 +32,6 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
@@ -40,6 +39,7 @@ import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
+import org.personalcontainers.manager.workload.stack.MountStorageView;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.VolumePins;
@@ -91,14 +91,12 @@ public record VolumePlacement(
       return Optional.of("an unmanaged Gluster volume has the name " + BlockVolumeName.STORE);
     }
     return storage.hasBlockStore()
-            || storage.defaultVolume().filter(volume -> isReplicated(input, volume)).isPresent()
+            || storage
+                .defaultVolume()
+                .filter(volume -> MountStorageView.isReplicated(input, volume))
+                .isPresent()
         ? Optional.empty()
         : Optional.of("the cluster has no replicated storage");
-  }
-
-  static boolean isReplicated(PlanningInput input, VolumeSpec volume) {
-    return volume.replicas() > 1
-        && !(input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Local);
   }
 
   /** The file with its volumes rewritten and its services pinned. */
@@ -134,19 +132,11 @@ public record VolumePlacement(
             kinds,
             volume -> LocalBindPlan.sharedDirectory(input.spec(), stack, volume));
     for (VolumeMount mount : VolumeMount.all(rewritten, stack)) {
-      if (sharedVolume(input, mount).isPresent()) {
+      if (MountStorageView.sharedVolume(input, mount).isPresent()) {
         mount.database().ifPresent(name -> warnings.add(sharedDatabaseWarning(name, mount)));
       }
     }
     return new Placed(NamedVolumes.pin(rewritten, pin(stack, rewritten, warnings)), warnings);
-  }
-
-  /** Returns the cluster volume that contains the source of a bind mount. */
-  static Optional<VolumeSpec> sharedVolume(PlanningInput input, VolumeMount mount) {
-    return input.spec().storage().sharedVolumes().stream()
-        .filter(
-            volume -> mount.directory().filter(path -> path.isWithin(volume.mount())).isPresent())
-        .findFirst();
   }
 
   private static String sharedDatabaseWarning(String database, VolumeMount mount) {

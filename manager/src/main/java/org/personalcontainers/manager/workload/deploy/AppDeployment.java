@@ -39,10 +39,10 @@ public record AppDeployment(ApiContext context, StackName name, AppChange change
     StackSource source = source();
     Optional<AppSpec> current = source.app(name);
     AppSpec app = valid(() -> change.create(name));
-    if (app.web().isEmpty() && change.internal().isEmpty()) {
+    if (app.web().isEmpty() && change.internal().isEmpty() && app.published().isEmpty()) {
       throw ApiException.unprocessable(
           "either --domain or --internal is required",
-          "use --domain NAME, or --internal if only other services connect to the app"
+          "use --domain NAME, -p for a port on the LAN, or --internal if only other services connect to the app"
               + (current.isPresent() ? updateHint() : ""));
     }
     if (!overwrite && !source.file().isEmpty() && current.isEmpty()) {

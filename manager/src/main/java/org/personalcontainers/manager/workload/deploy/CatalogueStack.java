@@ -6,8 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.Catalogue;
 import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.compose.BindSourcePath;
+import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StackSetting;
@@ -15,36 +19,61 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackRevision;
-import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
-/** The settings of a built-in stack in this cluster. */
-public record CatalogueStack(ApiContext context, StackName name, String text) {
+/**
+ * The settings of a catalogue stack in this cluster.
+ *
+ * @param files empty for a built-in stack, whose files {@link RequestFiles} reads
+ */
+public record CatalogueStack(
+    ApiContext context,
+    StackName name,
+    String text,
+    String readme,
+    SortedMap<LocalFilePath, String> files) {
   public static Catalogue list(ApiContext context) {
     return new Catalogue(
-        StackCatalogue.NAMES.stream()
-            .map(StackName::new)
-            .map(
-                name ->
-                    new Catalogue.Entry(
-                        name,
-                        StackCatalogue.description(name.value()),
-                        new StackStateLookup(context, name).currentContent().isPresent()))
+        Stream.concat(StackCatalogue.names().stream(), new AddedCatalogue(context).names())
+            .distinct()
+            .sorted()
+            .map(name -> of(context, new StackName(name)).entry())
             .toList());
   }
 
   public static CatalogueStack of(ApiContext context, StackName name) {
-    return StackCatalogue.find(name.value())
-        .map(bytes -> new CatalogueStack(context, name, new String(bytes, StandardCharsets.UTF_8)))
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "no built-in stack is named \"" + name + "\"",
-                    "use one of: " + String.join(", ", StackCatalogue.NAMES)));
+    Optional<byte[]> builtIn = StackCatalogue.find(name.value());
+    if (builtIn.isPresent()) {
+      return new CatalogueStack(
+          context,
+          name,
+          new String(builtIn.get(), StandardCharsets.UTF_8),
+          StackCatalogue.readme(name.value()),
+          new TreeMap<>());
+    }
+    Catalogue.Directory added = new AddedCatalogue(context).require(name);
+    return new CatalogueStack(
+        context,
+        name,
+        added.text(Catalogue.Directory.COMPOSE),
+        added.text(Catalogue.Directory.README),
+        added.files());
+  }
+
+  private Catalogue.Entry entry() {
+    Optional<StackRevision> current = current();
+    return new Catalogue.Entry(
+        name,
+        StackCatalogue.description(name.value(), readme),
+        current.isPresent(),
+        Catalogue.Listing.of(name.value(), StackExtensions.listing(text)),
+        current.filter(it -> it.file().equals(name.value()) && !it.text().equals(text)).isPresent(),
+        !files.isEmpty());
   }
 
   public Catalogue.Form form() {
@@ -53,8 +82,8 @@ public record CatalogueStack(ApiContext context, StackName name, String text) {
     visible.values().removeIf(StackHistoryView::isSecret);
     return new Catalogue.Form(
         name,
-        StackCatalogue.description(name.value()),
-        StackCatalogue.readme(name.value()),
+        StackCatalogue.description(name.value(), readme),
+        readme,
         ComposeYaml.settings(text, new VariableValues(visible)).stream()
             .map(setting -> describe(setting, known.find(setting.name())))
             .toList(),
@@ -106,7 +135,6 @@ public record CatalogueStack(ApiContext context, StackName name, String text) {
         SpecStackSettings.defaults(context.state().spec(), name));
   }
 
-  /** The request has no files, because {@link RequestFiles} reads them from the catalogue. */
   public PreparedDeployment prepare(Map<String, String> texts) {
     VariableValues known = knownValues();
     List<StackSetting> settings = ComposeYaml.settings(text, known);
@@ -130,7 +158,14 @@ public record CatalogueStack(ApiContext context, StackName name, String text) {
       }
     }
     return new PreparedDeployment(
-        new DeployStackRequest(name.value(), text, given.byName(), new TreeMap<>()),
+        new DeployStackRequest(
+            name.value(),
+            text,
+            given.byName(),
+            files,
+            Optional.of(emptyDirectories(all)),
+            Optional.of(DeployStackRequest.Compression.GZIP),
+            Optional.empty()),
         Optional.empty(),
         current().filter(last -> !last.text().equals(text)).stream()
             .map(
@@ -138,5 +173,23 @@ public record CatalogueStack(ApiContext context, StackName name, String text) {
                     "the built-in compose file replaces the different one of revision "
                         + last.number())
             .toList());
+  }
+
+  /** As with pcctl, a relative bind mount of an entry starts as an empty directory. */
+  private SortedMap<BindSourcePath, DeployStackRequest.BindSource> emptyDirectories(
+      VariableValues values) {
+    SortedMap<BindSourcePath, DeployStackRequest.BindSource> binds = new TreeMap<>();
+    if (ComposeYaml.parse(name.value(), text, values) instanceof ComposeParseResult.Parsed parsed) {
+      parsed
+          .file()
+          .localBindSources()
+          .forEach(
+              path ->
+                  binds.put(
+                      path,
+                      new DeployStackRequest.BindSource(
+                          DeployStackRequest.SourceType.NONE, Optional.empty())));
+    }
+    return binds;
   }
 }

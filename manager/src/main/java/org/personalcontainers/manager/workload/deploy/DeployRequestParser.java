@@ -30,6 +30,7 @@ import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.IpvsFallback;
 import org.personalcontainers.core.compose.yaml.NetworkEncryption;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.ServiceBuilds;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -263,7 +264,8 @@ public record DeployRequestParser(
         .removeIf(
             variable ->
                 !request.text().contains(variable.value())
-                    && !variable.equals(VariableName.PROFILES));
+                    && !variable.equals(VariableName.PROFILES)
+                    && !variable.value().startsWith(ServiceBuilds.VARIABLE_PREFIX));
     return VariableValues.merge(settingValues, new VariableValues(used));
   }
 

@@ -77,6 +77,18 @@ public final class FormValues {
             .collect(Collectors.joining(",")));
   }
 
+  /** Hashes the passwords in the logins of an app. */
+  public static List<String> hashLogins(List<String> lines) {
+    if (lines.stream()
+            .filter(line -> !BasicAuthLogin.isHash(line.substring(line.indexOf(':') + 1)))
+            .count()
+        > MAX_LOGINS) {
+      throw ApiException.unprocessable(
+          "logins: more than " + MAX_LOGINS + " passwords", "send hashes");
+    }
+    return field("logins", () -> lines.stream().map(line -> htpasswd(line, List.of())).toList());
+  }
+
   /** Errors do not include the input, which contains a password. */
   private static String htpasswd(String line, List<String> before) {
     int start = line.indexOf(':') + 1;

@@ -35,7 +35,8 @@ record RestoredRevision(
     SpecStackSettings settings =
         stored
             .specSettings()
-            .withVariables(state.spec(), state.stacks(), name, stored.text(), stored.values());
+            .withVariables(state.spec(), state.stacks(), name, stored.text(), stored.values())
+            .withSharedOf(stored.specSettings());
     StackRepository repository = StackRepository.of(context);
     boolean hasMoved =
         !new VolumePins(repository.documents())

@@ -88,6 +88,11 @@ public record ServiceOverrider(ApiContext context, StackName name) {
           "invalid number of replicas for service \"%s\": %d".formatted(service, count),
           "use a number from 0 to " + MAX_REPLICAS);
     }
+    if (services.schedule(service).isPresent()) {
+      throw ApiException.unprocessable(
+          "cannot scale service \"" + service + "\" because it is a scheduled job",
+          "to start it now, use pcctl stack run");
+    }
     if (services.replicas(service).isEmpty()) {
       throw ApiException.unprocessable(
           "cannot scale service \"%s\" because its mode is %s"

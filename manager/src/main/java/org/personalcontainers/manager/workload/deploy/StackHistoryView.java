@@ -69,7 +69,10 @@ public record StackHistoryView(ApiContext context, StackName name) {
                 services ->
                     StackUrls.of(services.file(), context.state().spec().ingress().internalPort()))
             .orElseGet(List::of),
-        StackExtensions.notes(revision.text(), new VariableValues(masked)));
+        StackExtensions.notes(revision.text(), new VariableValues(masked)),
+        RenderedServices.parse(revision.stack().compose())
+            .map(it -> StackUrls.ports(it.file()))
+            .orElse(List.of()));
   }
 
   /** Returns the status of the current revision, and of the running one if it is another. */
@@ -92,7 +95,7 @@ public record StackHistoryView(ApiContext context, StackName name) {
 
   private static Status status(StackList.State state) {
     return switch (state) {
-      case RUNNING, COMPLETED, MODIFIED -> Status.RUNNING;
+      case RUNNING, COMPLETED, SCHEDULED, MODIFIED -> Status.RUNNING;
       case STARTING -> Status.STARTING;
       case FAILED -> Status.FAILED;
       case ROLLED_BACK -> Status.ROLLED_BACK;

@@ -114,8 +114,10 @@ public record StackImport(
         new DeployRequestParser(
                 repository,
                 name,
-                settings.withVariables(
-                    state.spec(), state.stacks(), name, text, new VariableValues(values)),
+                settings
+                    .withVariables(
+                        state.spec(), state.stacks(), name, text, new VariableValues(values))
+                    .withSharedOf(stored.specSettings()),
                 updater.currentRevision(),
                 placement(context, name, manifest, stored))
             .parse(

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -50,7 +51,6 @@ import org.personalcontainers.manager.store.history.LineDiff;
 import org.personalcontainers.manager.workload.check.ExternalResourceCheck;
 import org.personalcontainers.manager.workload.check.IngressStackCheck;
 import org.personalcontainers.manager.workload.check.InternalIngressCheck;
-import org.personalcontainers.manager.workload.check.MountStorageView;
 import org.personalcontainers.manager.workload.check.NetworkChangeWarnings;
 import org.personalcontainers.manager.workload.check.RetainedDataWarnings;
 import org.personalcontainers.manager.workload.check.TraefikNameCheck;
@@ -61,6 +61,7 @@ import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.ManualScale;
+import org.personalcontainers.manager.workload.stack.MountStorageView;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackFileWriter;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
@@ -460,17 +461,26 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   /** Adds the settings that differ from the deployed revision, also if the stack is stopped. */
   private List<DeployStackResult.Service> withFields(
       List<DeployStackResult.Service> services, StackRevision revision) {
+    if (services.isEmpty()) {
+      return services;
+    }
+    Optional<StackRevision> deployed = effectiveRevision();
+    Set<ServiceName> known = deployed.map(it -> it.services().keySet()).orElse(Set.of());
+    Optional<ServiceFieldDiff.Version> next = version(revision);
     Optional<ServiceFieldDiff> diff =
-        effectiveRevision()
+        deployed
             .flatMap(StackUpdater::version)
-            .flatMap(before -> version(revision).map(after -> new ServiceFieldDiff(before, after)));
+            .flatMap(before -> next.map(after -> new ServiceFieldDiff(before, after)));
     return services.stream()
         .map(
             service ->
                 new DeployStackResult.Service(
                     service.name(),
                     service.kind(),
-                    diff.map(fields -> fields.of(service.name())).orElse(List.of())))
+                    known.contains(service.name())
+                        ? diff.map(fields -> fields.of(service.name())).orElse(List.of())
+                        : next.map(it -> ServiceFieldDiff.ofNew(it, service.name()))
+                            .orElse(List.of())))
         .toList();
   }
 

@@ -58,7 +58,12 @@ record HealthCriteria(
     Set<ServiceName> changed =
         fallback.map(old -> changed(old.services(), revision.services())).orElse(Set.of());
     // If the user has just scaled a service to 0, other services are expected to be unhealthy.
-    boolean stopsService = changed.stream().anyMatch(service -> hasNoReplicas(file, service));
+    boolean stopsService =
+        changed.stream()
+            .anyMatch(
+                service ->
+                    hasNoReplicas(file, service)
+                        && new RenderedServices(file).schedule(service).isEmpty());
     List<IngressCheck> checks =
         IngressCheck.of(file, revision.app()).stream()
             .filter(check -> !stopsService && !hasNoReplicas(file, check.service()))

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.PushedImage;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryRequest;
@@ -25,7 +26,7 @@ import org.personalcontainers.transport.agent.AgentEndpoints;
  * Refuses an update to an image that certainly does not exist, because swarm can stop the old
  * container before it pulls. Any doubt allows the update, for example an unreachable registry.
  */
-public record ImageExistenceCheck(ApiContext context, StackName name) {
+public record ImageExistenceCheck(ApiContext context, StackName name, boolean dryRun) {
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(4);
 
@@ -65,6 +66,10 @@ public record ImageExistenceCheck(ApiContext context, StackName name) {
         .filter(input.spec().nodes()::containsKey)
         .allMatch(node -> isNotFound(local.getOrDefault(node, new RegistryResponse.Done())))) {
       return false;
+    }
+    if (PushedImage.isPushed(image.value())) {
+      // The dry run of a build pushes nothing.
+      return !dryRun;
     }
     List<RegistryCredential> logins =
         RegistryLoginRecord.credentials(context.cluster().documents());

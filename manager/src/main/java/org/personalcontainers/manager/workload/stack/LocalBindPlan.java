@@ -141,7 +141,7 @@ public final class LocalBindPlan {
   }
 
   /** Prefers the default volume, so that adding another volume does not move the paths. */
-  private static Optional<VolumeSpec> findVolume(ClusterSpec spec) {
+  public static Optional<VolumeSpec> findVolume(ClusterSpec spec) {
     return spec.storage().volumes().values().stream()
         .filter(volume -> volume.tree() == VolumeSpec.Layout.STANDARD)
         .min(Comparator.comparing(volume -> !volume.mount().value().equals("/opt/docker")));

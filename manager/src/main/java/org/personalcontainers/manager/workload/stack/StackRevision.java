@@ -299,6 +299,7 @@ public record StackRevision(
       ClusterSpec spec, SortedMap<StackName, DesiredStack> desired, StackName name) {
     return !SpecStackSettings.of(spec, name)
         .withVariables(spec, desired, name, text, values())
+        .withSharedOf(specSettings)
         .variables()
         .equals(specSettings.variables());
   }

@@ -16,13 +16,18 @@ import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackList.State;
 import org.personalcontainers.core.cert.StackUrls;
+import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Problem;
+import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.ManagerSelection;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -219,7 +224,45 @@ public record StackView(
         services,
         StackUrls.of(file.file(), input.spec().ingress().internalPort()),
         stack.health(),
-        file.longestStartPeriod().map(Duration::toSeconds));
+        file.longestStartPeriod().map(Duration::toSeconds),
+        StackUrls.ports(file.file()),
+        survivesNodeLoss(stack.name(), file));
+  }
+
+  /**
+   * The result is unknown for a user's constraints, and for storage that the cluster does not
+   * manage.
+   */
+  private Optional<Boolean> survivesNodeLoss(StackName name, RenderedServices file) {
+    if (input.spec().nodes().size() < 3
+        || (input.spec().managers() instanceof ManagerSelection.Listed(var listed)
+            && listed.size() < 3)) {
+      return Optional.of(false);
+    }
+    List<Optional<Boolean>> parts = new ArrayList<>();
+    for (ComposeService service : file.file().services().values()) {
+      if (file.mode(service.name()).equals("global")) {
+        continue;
+      }
+      service.metadata().constraints().stream()
+          .filter(it -> !it.contains(BlockVolumeName.LABEL_PREFIX))
+          .forEach(
+              it ->
+                  parts.add(
+                      Optional.of(false).filter(_ -> it.matches(" *node\\.(hostname|id) *==.*"))));
+      for (int i = 0; i < service.resources().mounts().size(); i++) {
+        if (!(service.resources().mounts().get(i) instanceof ServiceMount.Ephemeral)) {
+          parts.add(
+              VolumeMount.of(file.file(), name, service, i)
+                  .flatMap(
+                      mount ->
+                          new MountStorageView(input, name).describe(mount).survivesNodeLoss()));
+        }
+      }
+    }
+    return parts.contains(Optional.of(false))
+        ? Optional.of(false)
+        : Optional.of(true).filter(_ -> !parts.contains(Optional.<Boolean>empty()));
   }
 
   /**
@@ -243,6 +286,9 @@ public record StackView(
       StackList.Service service, RenderedServices file, List<ManualScale> scales) {
     Optional<ManualScale> scale =
         scales.stream().filter(found -> found.service().equals(service.name())).findFirst();
+    if (service.state() == State.RUNNING && file.schedule(service.name()).isPresent()) {
+      return new StackList.Service(service.name(), service.image(), 0, 0, State.SCHEDULED, "");
+    }
     boolean isIdle = file.replicas(service.name()).equals(Optional.of(0));
     boolean hasCompleted =
         service.state() == State.RUNNING
@@ -281,7 +327,9 @@ public record StackView(
         stack.services(),
         stack.urls(),
         Optional.of(gate),
-        stack.startPeriodSeconds());
+        stack.startPeriodSeconds(),
+        stack.ports(),
+        stack.survivesNodeLoss());
   }
 
   private static String note(State state, HealthGate gate) {
@@ -347,7 +395,7 @@ public record StackView(
       Comparator.comparingInt(
           state ->
               switch (state) {
-                case RUNNING, COMPLETED, MODIFIED -> 0;
+                case RUNNING, COMPLETED, SCHEDULED, MODIFIED -> 0;
                 case STARTING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
                 case FAILED -> 2;
                 case ROLLED_BACK -> 3;

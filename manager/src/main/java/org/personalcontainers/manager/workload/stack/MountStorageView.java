@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.manager.workload.stack;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,13 +10,13 @@ import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.VolumeLocation;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
+import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /** Describes where a revision keeps the data of each mount. */
 public record MountStorageView(PlanningInput input, StackName stack) {
@@ -48,8 +48,8 @@ public record MountStorageView(PlanningInput input, StackName stack) {
             Optional.of(false));
   }
 
-  private MountStorage describe(VolumeMount mount) {
-    Optional<VolumeSpec> shared = VolumePlacement.sharedVolume(input, mount);
+  MountStorage describe(VolumeMount mount) {
+    Optional<VolumeSpec> shared = sharedVolume(input, mount);
     Kind kind =
         switch (mount.kind()) {
           case BLOCK -> Kind.BLOCK;
@@ -61,8 +61,8 @@ public record MountStorageView(PlanningInput input, StackName stack) {
         };
     Optional<Boolean> survives =
         switch (kind) {
-          case BLOCK -> blockStore().map(store -> VolumePlacement.isReplicated(input, store));
-          case SHARED -> shared.map(volume -> VolumePlacement.isReplicated(input, volume));
+          case BLOCK -> blockStore().map(store -> isReplicated(input, store));
+          case SHARED -> shared.map(volume -> isReplicated(input, volume));
           case LOCAL, TEMPORARY -> Optional.of(false);
           case HOST, EXTERNAL -> Optional.empty();
         };
@@ -80,5 +80,18 @@ public record MountStorageView(PlanningInput input, StackName stack) {
     StorageSpec storage = input.spec().storage();
     return Optional.ofNullable(storage.volumes().get(BlockVolumeName.STORE))
         .or(storage::defaultVolume);
+  }
+
+  /** Returns the cluster volume that contains the source of a bind mount. */
+  public static Optional<VolumeSpec> sharedVolume(PlanningInput input, VolumeMount mount) {
+    return input.spec().storage().sharedVolumes().stream()
+        .filter(
+            volume -> mount.directory().filter(path -> path.isWithin(volume.mount())).isPresent())
+        .findFirst();
+  }
+
+  public static boolean isReplicated(PlanningInput input, VolumeSpec volume) {
+    return volume.replicas() > 1
+        && !(input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Local);
   }
 }

@@ -1,0 +1,2 @@
+/** The {@code pcctl image} commands. */
+package org.personalcontainers.cli.image;

@@ -1,0 +1,66 @@
+package org.personalcontainers.manager.access;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.personalcontainers.core.api.UserList;
+
+/**
+ * A user's key for time-based one-time passwords (RFC 6238), with the parameters that all apps
+ * support.
+ *
+ * @param secret 160 bits in base32
+ * @param usedStep the time step of the last accepted code; a code is valid only once
+ */
+public record Totp(String secret, long usedStep) {
+  private static final int STEP_SECONDS = 30;
+
+  /**
+   * Returns the key after the code is used, or empty if the code is wrong. Clocks can differ by one
+   * step.
+   */
+  Optional<Totp> accept(String code, Instant now) {
+    long current = now.getEpochSecond() / STEP_SECONDS;
+    byte[] given = code.replace(" ", "").getBytes(StandardCharsets.UTF_8);
+    return LongStream.rangeClosed(current - 1, current + 1)
+        .filter(
+            step ->
+                step > usedStep
+                    && MessageDigest.isEqual(given, code(step).getBytes(StandardCharsets.UTF_8)))
+        .mapToObj(step -> new Totp(secret, step))
+        .findFirst();
+  }
+
+  public String code(long step) {
+    BigInteger key = BigInteger.ONE; // Keeps leading zero bytes.
+    for (int i = 0; i < secret.length(); i++) {
+      key =
+          key.shiftLeft(5)
+              .add(BigInteger.valueOf(UserList.TotpSetup.ALPHABET.indexOf(secret.charAt(i))));
+    }
+    try {
+      Mac mac = Mac.getInstance("HmacSHA1");
+      mac.init(new SecretKeySpec(key.toByteArray(), 1, 20, "HmacSHA1"));
+      byte[] hash = mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(step).array());
+      return String.format(
+          Locale.ROOT,
+          "%06d",
+          (ByteBuffer.wrap(hash).getInt(hash[19] & 15) & Integer.MAX_VALUE) % 1_000_000);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("HMAC-SHA1 is not available", e);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "Totp[***]";
+  }
+}

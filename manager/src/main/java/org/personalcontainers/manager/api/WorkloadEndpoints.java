@@ -1,0 +1,33 @@
+package org.personalcontainers.manager.api;
+
+import java.util.List;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.workload.registry.PushedImages;
+import org.personalcontainers.manager.workload.schedule.JobController;
+import org.personalcontainers.manager.workload.stack.StackTaskLookup;
+
+/** Endpoints for tasks, pushed images and scheduled jobs. */
+record WorkloadEndpoints(ApiContext context, StackTaskLookup tasks) {
+  List<ApiRoute> all() {
+    PushedImages images = new PushedImages(context);
+    JobController jobs = new JobController(context);
+    return List.of(
+        ApiRoute.of(
+            ApiEndpoints.LIST_STACK_TASKS,
+            request -> tasks.list(request.path(ApiParameters.STACK))),
+        ApiRoute.of(
+            ApiEndpoints.LIST_NODE_TASKS, request -> tasks.list(request.path(ApiParameters.NODE))),
+        ApiRoute.of(ApiEndpoints.LIST_IMAGES, _ -> images.list()),
+        ApiRoute.of(ApiEndpoints.PUSH_IMAGE, (request, image) -> images.push(request, image)),
+        ApiRoute.of(ApiEndpoints.PUSH_IMAGE_CHUNK, (_, chunk) -> images.push(chunk)),
+        ApiRoute.of(ApiEndpoints.PRUNE_IMAGES, request -> images.prune(request)),
+        ApiRoute.of(
+            ApiEndpoints.LIST_JOBS, request -> jobs.list(request.path(ApiParameters.STACK))),
+        ApiRoute.of(
+            ApiEndpoints.RUN_JOB,
+            (request, body) ->
+                jobs.start(request, request.path(ApiParameters.STACK), body.service())));
+  }
+}

@@ -1,0 +1,2 @@
+/** Runs the services that have a schedule. */
+package org.personalcontainers.manager.workload.schedule;
