@@ -1,5 +1,6 @@
 import {
   Archive,
+  Bell,
   Boxes,
   Database,
   LayoutDashboard,
@@ -32,6 +33,7 @@ import { Button, Empty, ErrorNotice, Loading, Notice, Page, State } from "./comp
 import { duration } from "./format";
 import { BackupsPage } from "./pages/BackupsPage";
 import { DeployPage } from "./pages/deploy/DeployPage";
+import { EventsPage } from "./pages/EventsPage";
 import { LoginPage } from "./pages/LoginPage";
 import { MaintenancePage } from "./pages/MaintenancePage";
 import { NodePage } from "./pages/NodePage";
@@ -51,6 +53,7 @@ const NAVIGATION = [
   { name: "Storage", href: "/storage", icon: Database },
   { name: "Backups", href: "/backups", icon: Archive },
   { name: "Maintenance", href: "/maintenance", icon: Wrench },
+  { name: "Events", href: "/events", icon: Bell },
   { name: "Settings", href: "/settings", icon: Settings },
 ];
 
@@ -205,6 +208,7 @@ function Shell() {
               <Route path="/storage" component={StoragePage} />
               <Route path="/backups" component={BackupsPage} />
               <Route path="/maintenance" component={MaintenancePage} />
+              <Route path="/events" component={EventsPage} />
               <Route path="/settings/:tab?" component={SettingsPage} />
               <Route default component={NotFoundPage} />
             </Router>

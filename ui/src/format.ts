@@ -61,3 +61,12 @@ export function toBase64(data: string | Uint8Array): string {
 
 export const fromBase64 = (text: string) =>
   Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+
+/** Turns a setting such as GITEA_SSH_PORT of the stack gitea into "SSH port". */
+export const settingLabel = (name: string, stack: string) =>
+  label(
+    name
+      .toLowerCase()
+      .replaceAll("_", "-")
+      .replace(new RegExp(`^${stack}-`), ""),
+  ).replace(/\b(ssh|url|smtp|dns|db|mqtt|tls)\b/gi, (word) => word.toUpperCase());

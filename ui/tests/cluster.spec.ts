@@ -1,16 +1,26 @@
 import { expect, type Page } from "@playwright/test";
-import { checkScreen, clusterStatus, lab, logIn, loginLink, on, setting, test, visit } from "./lab";
+import {
+  button,
+  checkScreen,
+  clusterStatus,
+  dialog,
+  lab,
+  link,
+  logIn,
+  loginLink,
+  on,
+  press,
+  setting,
+  SLOW,
+  test,
+  visit,
+} from "./lab";
 
 // The tests run in order on one cluster. Later tests use the app that the second one deploys.
 const APP = "blog";
 const PASSWORD = "correct horse battery";
 const MARKUP = "<img/src=x/onerror=alert(1)>";
-const SLOW = { timeout: 180_000 };
 
-const dialog = (page: Page) => page.getByRole("dialog");
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const press = (page: Page, name: string) => dialog(page).getByRole("button", { name, exact: true }).click();
-const link = (page: Page, name: string) => page.getByRole("link", { name, exact: true });
 const health = (page: Page) => page.getByRole("region", { name: "Health" });
 
 /** The cluster starts a stopped manager again, unless its unit is masked. */
@@ -238,9 +248,9 @@ test("plans a catalogue stack from its generated form", async ({ page }) => {
   await logIn(page);
   await visit(page, "/deploy/catalogue");
   await checkScreen(page, "catalogue");
-  await page.getByRole("link", { name: /^core/ }).click();
-  await page.getByLabel("DOMAIN", { exact: true }).fill("home.lab.test");
-  await page.getByLabel("DASHBOARD_AUTH").fill(`me:${PASSWORD}`);
+  await page.getByRole("link", { name: /^Traefik/ }).click();
+  await page.getByLabel("Domain", { exact: true }).fill("home.lab.test");
+  await page.getByLabel("Dashboard auth").fill(`me:${PASSWORD}`);
   await checkScreen(page, "catalogue-form");
   await button(page, "Show plan").click();
   await expect(dialog(page)).toContainText("admin.home.lab.test");
@@ -311,7 +321,7 @@ test("shows the other screens", async ({ page }) => {
     "storage",
     "settings/certificates",
     "settings/registries",
-    "settings/events",
+    "events",
     "",
   ]) {
     await visit(page, `/${path}`);
@@ -331,6 +341,7 @@ test("lets a viewer change nothing", async ({ page }) => {
     "/deploy",
     "/storage",
     "/maintenance",
+    "/events",
     "/settings",
     "/settings/certificates",
     "/settings/secrets",
@@ -339,7 +350,7 @@ test("lets a viewer change nothing", async ({ page }) => {
     await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
     await expect(page.getByRole("status", { name: "Loading" })).toHaveCount(0);
     await expect(
-      page.getByRole("main").getByRole("button", { name: /^(?!Safe to unplug)/ }),
+      page.getByRole("main").getByRole("button", { name: /^(?!Safe to unplug|Show older|Copy)/ }),
       path,
     ).toHaveCount(0);
   }

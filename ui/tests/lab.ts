@@ -3,6 +3,13 @@ import { test as base, expect, type Page } from "@playwright/test";
 import { execFileSync } from "node:child_process";
 import type { Schemas } from "../src/api/client";
 
+export const SLOW = { timeout: 180_000 };
+export const dialog = (page: Page) => page.getByRole("dialog");
+export const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+export const press = (page: Page, name: string) =>
+  dialog(page).getByRole("button", { name, exact: true }).click();
+export const link = (page: Page, name: string) => page.getByRole("link", { name, exact: true });
+
 export function setting(name: string): string {
   const value = process.env[name];
   if (!value) throw new Error(`${name} is not set; run the browser tests with Maven, see CONTRIBUTING.md`);
@@ -72,7 +79,13 @@ export async function checkAccessibility(page: Page, name: string) {
     .toEqual([]);
 }
 
-const README_IMAGES = ["overview-light", "overview-degraded-dark", "storage-dark", "logs-light"];
+const README_IMAGES = [
+  "overview-apps-light",
+  "catalogue-light",
+  "overview-degraded-dark",
+  "storage-dark",
+  "logs-light",
+];
 
 /** Checks the current screen in both themes and on a phone, and saves screenshots in target/screenshots. */
 export async function checkScreen(page: Page, name: string) {

@@ -47,7 +47,12 @@ export function ActionButton({
 }: ButtonProps & { needs: Role; action: () => Action }) {
   if (!hasRole(needs)) return null;
   return (
-    <Button {...props} disabled={isReadOnly.value || props.disabled} onClick={() => openAction(action())} />
+    <Button
+      variant={!props.disabled && action().loses ? "destructive" : undefined}
+      {...props}
+      disabled={isReadOnly.value || props.disabled}
+      onClick={() => openAction(action())}
+    />
   );
 }
 

@@ -18,8 +18,9 @@ import { duration, label, printable, sentence } from "../format";
 export type Tone = "good" | "warning" | "bad" | "info" | "neutral";
 
 const STATES: Record<Exclude<Tone, "neutral">, string> = {
-  good: "healthy ready running completed online valid succeeded mounted in-use leader reachable create active",
-  warning: "degraded warning modified rolled-back drain pause slow disruptive read-only emptied",
+  good: "healthy ready running completed scheduled online valid succeeded mounted in-use leader reachable create active",
+  warning:
+    "degraded skipped missed warning modified rolled-back drain pause slow disruptive read-only emptied",
   bad: "critical error unreachable failed rejected offline unavailable split-brain dead disconnected not-mounted destructive remove",
   info: "starting pending preparing removing reconciling update info",
 };
@@ -44,7 +45,7 @@ export const Tag = ({ children }: { children: Children }) => <span class="tag">{
 
 export type ButtonProps = ButtonHTMLAttributes<HTMLButtonElement> & {
   icon?: LucideIcon;
-  variant?: "primary" | "danger" | "quiet";
+  variant?: "primary" | "danger" | "destructive" | "quiet";
 };
 
 export function Button({ icon: Icon, variant, children, ...props }: ButtonProps) {
@@ -309,7 +310,7 @@ export const Command = ({ text, note }: { text: string; note?: string }) => (
 );
 
 /** URLs come from labels, so only HTTP URLs become links. */
-export const AppLinks = ({ urls }: { urls: string[] }) => (
+export const AppLinks = ({ urls, ports = [] }: { urls: string[]; ports?: string[] }) => (
   <>
     {urls
       .filter((url) => /^https?:\/\//.test(url))
@@ -319,6 +320,11 @@ export const AppLinks = ({ urls }: { urls: string[] }) => (
           <ExternalLink size={12} />
         </a>
       ))}
+    {ports.length > 0 && (
+      <small>
+        Port{ports.length > 1 && "s"} {ports.join(", ")}
+      </small>
+    )}
   </>
 );
 

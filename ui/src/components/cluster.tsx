@@ -42,11 +42,32 @@ export function Subject({ subject: { kind, name } }: { subject: Schemas["EventSu
   return PAGES[kind] ? <a href={PAGES[kind](encodeURIComponent(name))}>{text}</a> : <span>{text}</span>;
 }
 
+/** The pages that can do what the remedies of findings suggest, by the start of their codes. */
+const REMEDY_PAGES: [codes: RegExp, name: string, href: string][] = [
+  [/^(backup|restore)-/, "Backups", "/backups"],
+  [/^(updates|reboot|replicas|mixed)-/, "Maintenance", "/maintenance"],
+  [/^(volume|heal|brick|block|database)-/, "Storage", "/storage"],
+  [/^(vip|dynamic|dns-record)-/, "Nodes", "/nodes"],
+  [/^certificate-/, "Certificates", "/settings/certificates"],
+  [/^alert-/, "Alerts", "/events"],
+  [/^configuration-/, "cluster.yml", "/settings"],
+];
+
+function RemedyLink({ code, subjects }: { code: string; subjects: Schemas["EventSubject"][] }) {
+  const stack = subjects.find(({ kind }) => kind === "stack")?.name;
+  const [, name, href] = REMEDY_PAGES.find(([codes]) => codes.test(code)) ?? [
+    ,
+    stack,
+    `/stacks/${stack}${code === "job-failed" ? "/jobs" : ""}`,
+  ];
+  return name && href !== location.pathname ? <a href={href}>Open {name}</a> : null;
+}
+
 export function Findings({ findings }: { findings: Schemas["Finding"][] }) {
   if (!findings.length) return null;
   return (
     <ul class="items" aria-label="Findings">
-      {findings.map(({ code, severity, subject, since, message, remedy, confirmed }) => {
+      {findings.map(({ code, severity, subject, since, message, remedy, confirmed, affected }) => {
         const Icon = TONE_ICONS[toneOf(severity)];
         return (
           <li>
@@ -56,6 +77,7 @@ export function Findings({ findings }: { findings: Schemas["Finding"][] }) {
             <div class="grow column tight">
               <strong>{sentence(printable(message))}</strong>
               {remedy && <Remedy text={remedy} />}
+              <RemedyLink code={code} subjects={[subject, ...affected]} />
               <small class="row">
                 <Tag>{code.toUpperCase().replaceAll("-", "_")}</Tag>
                 {!confirmed && <Tag>unconfirmed</Tag>}
@@ -263,51 +285,103 @@ export const sum = (values: number[]) => values.reduce((total, value) => total +
 export const imageUpdatesOf = (stack: string) =>
   stacks.value!.updates.filter((update) => update.stack === stack);
 
+export const useCatalogue = () => useQuery(() => data(api.GET("/v1/catalogue")), refresh.eachMinute);
+
 export const isApp = (stack: Stack) => !!stack.source?.app;
 
 /** Shows the first finding of each stack, unless the page lists the findings. */
-export const StackTable = ({ rows, findingsShown }: { rows: Stack[]; findingsShown?: boolean }) => (
-  <Table
-    rows={rows}
-    columns={{
-      Name: (stack) => (
-        <span class="row">
-          <a class="name" href={`/stacks/${encodeURIComponent(stack.name)}`}>
-            {printable(stack.name)}
-          </a>
-          {isApp(stack) && <Tag>app</Tag>}
-          {imageUpdatesOf(stack.name).some(({ available }) => available) && <Tag>update available</Tag>}
-        </span>
-      ),
-      Status: ({ name, state, note }) => {
-        const finding = findingsAbout("stack", name)[0];
-        const message = finding ? !findingsShown && finding.message : note;
-        return (
-          <>
-            <State value={withFindings(state, "stack", name)} />
-            {message && <small>{printable(message)}</small>}
-          </>
-        );
-      },
-      Tasks: ({ services }) =>
-        `${sum(services.map((s) => s.running))}/${sum(services.map((s) => s.desired))}`,
-      Links: ({ urls }) => (urls.length ? <AppLinks urls={urls} /> : "–"),
-      Deployed: ({ source }) =>
-        source && (
-          <span class="muted">
-            <Time value={source.at} /> by {source.by}
-          </span>
-        ),
-    }}
-    empty={
-      <Empty icon={Boxes} title="Nothing is deployed yet">
-        <p>Start with the core stack, which serves your apps over HTTPS.</p>
-        {hasRole("deployer") && (
-          <a class="button primary" href="/deploy/catalogue/core">
-            Deploy the core stack
-          </a>
-        )}
-      </Empty>
-    }
-  />
-);
+export function StackTable({
+  rows,
+  findingsShown,
+  backups,
+}: {
+  rows: Stack[];
+  findingsShown?: boolean;
+  backups?: Schemas["BackupStatus"];
+}) {
+  const outdated = useCatalogue()
+    .value?.entries.filter(({ updateAvailable }) => updateAvailable)
+    .map(({ name }) => name);
+  return (
+    <div class="stacks">
+      <Table
+        rows={rows}
+        columns={{
+          Name: (stack) => (
+            <span class="row">
+              <a class="name" href={`/stacks/${encodeURIComponent(stack.name)}`}>
+                {printable(stack.name)}
+              </a>
+              {isApp(stack) && <Tag>app</Tag>}
+              {outdated?.includes(stack.name) && (
+                <a href={`/stacks/${stack.name}/settings`}>
+                  <Tag>new version</Tag>
+                </a>
+              )}
+              {imageUpdatesOf(stack.name).some(({ available }) => available) && <Tag>update available</Tag>}
+            </span>
+          ),
+          Status: ({ name, state, note }) => {
+            const finding = findingsAbout("stack", name)[0];
+            const message = finding ? !findingsShown && finding.message : note;
+            return (
+              <>
+                <State value={withFindings(state, "stack", name)} />
+                {message && (
+                  <small class="clamped" title={printable(message)}>
+                    {printable(message)}
+                  </small>
+                )}
+              </>
+            );
+          },
+          Links: (stack) => <AppLinks {...stack} />,
+          "If a node fails": ({ survivesNodeLoss: survives }) =>
+            survives !== undefined && (
+              <span class="muted nowrap">{survives ? "Fails over" : "No failover"}</span>
+            ),
+          ...(backups
+            ? {
+                Backup: ({ name }: Stack) => {
+                  const { success, failure } =
+                    backups.targets.find(({ stack }) => stack === name)?.backup ?? {};
+                  return (
+                    <a class="muted" href="/backups">
+                      {failure ? (
+                        <State value="backup-failed" tone="bad" />
+                      ) : success ? (
+                        <>
+                          Backed up <Time value={success.at} />
+                        </>
+                      ) : (
+                        "No backup"
+                      )}
+                    </a>
+                  );
+                },
+              }
+            : {
+                Tasks: ({ services }: Stack) =>
+                  `${sum(services.map((s) => s.running))}/${sum(services.map((s) => s.desired))}`,
+                Deployed: ({ source }: Stack) =>
+                  source && (
+                    <span class="muted">
+                      <Time value={source.at} /> by {source.by}
+                    </span>
+                  ),
+              }),
+        }}
+        empty={
+          <Empty icon={Boxes} title="Nothing is deployed yet">
+            <p>Choose an app from the catalogue, or run your own image.</p>
+            {hasRole("deployer") && (
+              <a class="button primary" href="/deploy/catalogue">
+                Browse the catalogue
+              </a>
+            )}
+          </Empty>
+        }
+      />
+    </div>
+  );
+}

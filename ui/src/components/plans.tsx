@@ -118,6 +118,14 @@ const HealthProblems = ({ problems }: { problems: Schemas["HealthGate.Problem"][
   </>
 );
 
+function Notes({ stack }: { stack: string }) {
+  const notes = useQuery(
+    () => data(api.GET("/v1/stacks/{stack}", { params: { path: { stack } } })),
+    refresh.onChange,
+  ).value?.notes;
+  return notes ? <p class="prose">{printable(notes)}</p> : null;
+}
+
 /** Follows a deployment until the leader reports the result of its health check. */
 function DeployProgress({ result }: { result: StackResult }) {
   const stack = stacks.value?.stacks.find(({ name }) => name === result.stack);
@@ -183,8 +191,9 @@ function DeployProgress({ result }: { result: StackResult }) {
         </div>
       ))}
       <Passwords passwords={result.passwords ?? {}} />
+      {done && <Notes stack={result.stack} />}
       <div class="row wide">
-        {done && <AppLinks urls={stack.urls} />}
+        {done && <AppLinks {...stack} />}
         <a href={`/stacks/${result.stack}`}>Show stack</a>
         {hasRole("deployer") && <a href={`/stacks/${result.stack}/logs`}>Show logs</a>}
       </div>

@@ -64,7 +64,7 @@ function RecoverySheet({ credentials }: { credentials: Schemas["BackupMessages.C
   );
 }
 
-const setUp = (settings?: Schemas["BackupSpec"]): Action => ({
+export const setUp = (settings?: Schemas["BackupSpec"]): Action => ({
   title: settings ? "Change the repository" : "Set up backups",
   description: "The cluster backs up everything now and then every night, and tests a restore every week.",
   confirm: "Set up",

@@ -8,6 +8,8 @@ const FIELDS: Field[] = [
   { name: "password", label: "Password", type: "password", required: true, autocomplete: "current-password" },
 ];
 
+const TOTP: Field = { name: "totp", label: "One-time code", autocomplete: "one-time-code" };
+
 /** Returns the code of a login link, and removes it from the address bar and the history. */
 function takeCode(): string | null {
   const code = new URLSearchParams(location.hash.slice(1)).get("code");
@@ -57,7 +59,13 @@ export function LoginPage() {
       >
         <img src="/favicon.svg" alt="" width={44} height={44} />
         <h1>Log in to Personal Containers</h1>
-        <Fields fields={FIELDS} values={values} onChange={setValues} />
+        <Fields
+          fields={
+            error instanceof ApiFailure && error.error.code === "totp-required" ? [...FIELDS, TOTP] : FIELDS
+          }
+          values={values}
+          onChange={setValues}
+        />
         <ErrorNotice error={error} />
         <Button type="submit" variant="primary" aria-busy={busy}>
           Log in

@@ -29,7 +29,7 @@ function Usage({ node, metric }: { node: string; metric: string }) {
   );
 }
 
-const setVip = (current = ""): Action => ({
+export const setVip = (current = ""): Action => ({
   title: "Set the floating address",
   confirm: "Apply",
   fields: [

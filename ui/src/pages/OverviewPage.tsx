@@ -2,7 +2,7 @@ import { Rocket } from "lucide-preact";
 import { api, data, hasRole } from "../api/client";
 import { isReadOnly, stacks, status } from "../api/live";
 import { refresh, useQuery } from "../api/useQuery";
-import { Card, Page, TONE_ICONS, toneOf } from "../components/basics";
+import { Card, Notice, Page, TONE_ICONS, toneOf } from "../components/basics";
 import {
   Findings,
   NodeCards,
@@ -13,6 +13,7 @@ import {
   sum,
   withFindings,
 } from "../components/cluster";
+import { Checklist } from "../components/setup";
 import { bytes, duration, label, plural } from "../format";
 
 const MAX_NODES = 9;
@@ -42,7 +43,7 @@ function Health() {
   const verdict = isReadOnly.value && health.health === "healthy" ? "unknown" : health.health;
   const Icon = TONE_ICONS[toneOf(verdict)];
   return (
-    <section class="card health" aria-label="Health">
+    <section id="health" class="card health" aria-label="Health">
       <div class="summary">
         <div class={`verdict ${toneOf(verdict)}`} role="status">
           <span class={`icon-tile ${toneOf(verdict)}`}>
@@ -51,7 +52,11 @@ function Health() {
           <div>
             <h2>{label(verdict)}</h2>
             <small>
-              {plural(health.findings.length, "finding")} · {label(state)} · revision {revision}
+              {plural(
+                health.findings.filter(({ code }) => code !== "backup-not-configured").length,
+                "finding",
+              )}{" "}
+              · {label(state)} · revision {revision}
               {ages.length > 0 && ` · as of ${duration(Math.max(...ages))} ago`}
             </small>
           </div>
@@ -83,8 +88,12 @@ function Health() {
           />
         </div>
       </div>
-      {/* PendingDecisions shows the approvals. */}
-      <Findings findings={health.findings.filter(({ code }) => code !== "approval-required")} />
+      {/* PendingDecisions shows the approvals, and the list of apps the missing backups. */}
+      <Findings
+        findings={health.findings.filter(
+          ({ code }) => code !== "approval-required" && code !== "backup-not-configured",
+        )}
+      />
     </section>
   );
 }
@@ -104,9 +113,28 @@ export function OverviewPage() {
   if (nodes.length > MAX_NODES) nodes.sort((a, b) => +(a.state === "ready") - +(b.state === "ready"));
   const settled = ({ state, name }: { state: string; name: string }) =>
     +SETTLED.includes(withFindings(state, "stack", name));
-  const all = stacks.value!.stacks.toSorted((a, b) => settled(a) - settled(b));
+  const all = stacks.value!.stacks.toSorted(
+    (a, b) => settled(a) - settled(b) || +!a.urls.length - +!b.urls.length,
+  );
+  const backups = useQuery(() => data(api.GET("/v1/backup-status")), refresh.onEvent).value;
   return (
     <Page title="Overview" actions={<DeployLink />}>
+      {status.value!.health.health !== "healthy" && (
+        <Notice tone={toneOf(status.value!.health.health)} title="The cluster needs attention.">
+          <p>
+            <a href="#health" target="_top">
+              See the findings
+            </a>
+          </p>
+        </Notice>
+      )}
+      <Card
+        title="Your apps"
+        actions={all.length > MAX_STACKS && <a href="/stacks">Show all {all.length}</a>}
+      >
+        <StackTable rows={all.slice(0, MAX_STACKS)} backups={backups} findingsShown />
+      </Card>
+      <Checklist backups={backups} />
       <Health />
       <PendingDecisions />
       {operations.length > 0 && (
@@ -123,12 +151,6 @@ export function OverviewPage() {
       <h2 class="visually-hidden">Nodes</h2>
       <NodeCards nodes={nodes.slice(0, MAX_NODES)} />
       {nodes.length > MAX_NODES && <a href="/nodes">Show all {nodes.length} nodes</a>}
-      <Card
-        title="Stacks and apps"
-        actions={all.length > MAX_STACKS && <a href="/stacks">Show all {all.length}</a>}
-      >
-        <StackTable rows={all.slice(0, MAX_STACKS)} findingsShown />
-      </Card>
     </Page>
   );
 }

@@ -1,6 +1,7 @@
 import { Lock } from "lucide-preact";
 import { hasRole } from "../../api/client";
-import { Card, Empty, Page, Tabs } from "../../components/basics";
+import { Card, Empty, Notice, Page, Tabs } from "../../components/basics";
+import { hasIngress } from "../../components/setup";
 import { AppForm } from "./AppForm";
 import { CatalogueEntry, CatalogueList } from "./catalogue";
 import { ComposeForm } from "./ComposeForm";
@@ -18,6 +19,13 @@ export function DeployPage({ tab = "image", entry }: { tab?: string; entry?: str
   return (
     <Page title="Deploy">
       <Tabs base="/deploy" tabs={TABS} current={tab} />
+      {!hasIngress() && entry !== "core" && entry !== "haproxy" && (
+        <Notice tone="info" title="The cluster has no ingress yet.">
+          <p>
+            To serve apps over HTTPS, first <a href="/deploy/catalogue/core">deploy Traefik</a>.
+          </p>
+        </Notice>
+      )}
       {tab === "catalogue" ? (
         entry ? (
           <CatalogueEntry key={entry} stack={entry} />

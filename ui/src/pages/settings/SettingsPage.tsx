@@ -1,7 +1,7 @@
 import { hasRole } from "../../api/client";
 import { Page, Tabs } from "../../components/basics";
 import { CertificatesTab, RegistriesTab, SecretsTab } from "./credentials";
-import { EventsTab } from "./EventsTab";
+
 import { SpecTab } from "./SpecTab";
 import { UsersTab } from "./UsersTab";
 
@@ -11,7 +11,6 @@ const TABS = [
   { id: "secrets", name: "Secrets", Content: SecretsTab, role: "viewer" },
   { id: "registries", name: "Registries", Content: RegistriesTab, role: "deployer" },
   { id: "users", name: "Users and tokens", Content: UsersTab, role: "viewer" },
-  { id: "events", name: "Events", Content: EventsTab, role: "viewer" },
 ] as const;
 
 export function SettingsPage({ tab }: { tab?: string }) {

@@ -5,6 +5,7 @@ import { ActionButton, type Action } from "../../components/actions";
 import { Card, Copyable, Empty, Loaded, Notice, Properties, Table, Tag, Time } from "../../components/basics";
 import { optionsOf, type Field } from "../../components/fields";
 import { pcctl } from "../../format";
+import { disableTotp, enableTotp } from "./totp";
 
 const ROLES: Role[] = ["viewer", "deployer", "admin"];
 
@@ -172,6 +173,7 @@ function Users() {
                 Object.entries({
                   "Login link": () => createLink(row.name),
                   Password: () => setPassword(row.name),
+                  ...(row.hasTotp && { "Turn off codes": () => disableTotp(row.name) }),
                   Role: () => changeRole(row),
                   Remove: () => removeUser(row.name),
                 }).map(([name, action]) => (
@@ -196,12 +198,24 @@ export function UsersTab() {
       <Card
         title="Your account"
         actions={
-          <ActionButton needs="viewer" action={() => setPassword(me.name)}>
-            Set password
-          </ActionButton>
+          <>
+            <ActionButton needs="viewer" action={() => setPassword(me.name)}>
+              Set password
+            </ActionButton>
+            <ActionButton needs="viewer" action={() => (me.hasTotp ? disableTotp : enableTotp)(me.name)}>
+              Turn {me.hasTotp ? "off" : "on"} one-time codes
+            </ActionButton>
+          </>
         }
       >
-        <Properties values={{ Name: me.name, Role: me.role, Password: me.hasPassword ? "Set" : "None" }} />
+        <Properties
+          values={{
+            Name: me.name,
+            Role: me.role,
+            Password: me.hasPassword ? "Set" : "None",
+            "One-time codes": me.hasTotp ? "On" : "Off",
+          }}
+        />
       </Card>
       {hasRole("admin") && <Users />}
       <Card

@@ -58,7 +58,7 @@ function Highlighted({ text, search }: { text: string; search: string }) {
 const timeFormat = new Intl.DateTimeFormat([], { timeStyle: "medium", hourCycle: "h23" });
 
 export function LogsTab({ stack }: StackProps) {
-  const [service, setService] = useState("");
+  const [service, setService] = useState(new URLSearchParams(location.search).get("service") ?? "");
   const [stream, setStream] = useState("");
   const [search, setSearch] = useState("");
   const [frozen, setFrozen] = useState<Line[]>();

@@ -11,8 +11,10 @@ import { Deletion, needsApproval } from "../../components/volumes";
 import { pcctl } from "../../format";
 import { ComposeTab } from "./ComposeTab";
 import { HistoryTab } from "./HistoryTab";
+import { JobsTab } from "./JobsTab";
 import { LogsTab } from "./LogsTab";
 import { ServicesTab } from "./ServicesTab";
+import { SettingsTab } from "./SettingsTab";
 
 const TerminalTab = lazy(() => import("./TerminalTab"));
 
@@ -20,11 +22,18 @@ export type StackProps = { stack: Schemas["StackList.Stack"] };
 
 const TABS = [
   { id: "services", name: "Services", Content: ServicesTab, role: "viewer" },
+  { id: "settings", name: "Edit", Content: SettingsTab, role: "deployer" },
+  { id: "jobs", name: "Jobs", Content: JobsTab, role: "viewer" },
   { id: "logs", name: "Logs", Content: LogsTab, role: "deployer" },
   { id: "terminal", name: "Terminal", Content: TerminalTab, role: "deployer" },
   { id: "compose", name: "Compose file", Content: ComposeTab, role: "deployer" },
   { id: "history", name: "History", Content: HistoryTab, role: "viewer" },
 ] as const;
+
+function applies(tab: string, stack: StackProps["stack"]) {
+  if (tab === "settings") return isApp(stack) || stack.source?.file === stack.name;
+  return tab !== "jobs" || stack.services.some(({ state }) => state === "scheduled");
+}
 
 function actionsOf(stack: string) {
   const path = { stack };
@@ -169,14 +178,17 @@ export function StackPage({ name, tab }: { name: string; tab?: string }) {
           {owner && <Tag>owner: {owner}</Tag>}
         </>
       }
-      subtitle={<AppLinks urls={stack.urls} />}
+      subtitle={<AppLinks {...stack} />}
       actions={<StackActions stack={stack} owner={owner} />}
     >
       <Tabs
         base={`/stacks/${encodeURIComponent(name)}`}
         current={id}
         tabs={Object.fromEntries(
-          TABS.filter((each) => hasRole(each.role)).map((each) => [each.id, each.name]),
+          TABS.filter((each) => hasRole(each.role) && applies(each.id, stack)).map((each) => [
+            each.id,
+            each.name,
+          ]),
         )}
       />
       {hasRole(role) ? (
