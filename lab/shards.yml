@@ -58,6 +58,9 @@ catalogue:
   - VerdaccioOnNodesTest
   - WireguardOnNodesTest
 
+catalogue-apps:
+  - CatalogueAppsTest
+
 monitoring:
   - InfluxdbOnNodesTest
   - LoggingOnNodesTest
@@ -94,6 +97,7 @@ packages:
   - WorkflowsTest
 
 ui:
+  - NewcomerInBrowserTest
   - WebUiOnNodesTest
 
 lab:
@@ -137,6 +141,8 @@ reboots:
 
 upgrades:
   - RollingUpgradeTest
+own-code:
+  - OwnCodeOnNodesTest
 
 drills-restarts:
   - drill kill-processes --lab shared

@@ -21,6 +21,7 @@ jobs:
           - apps
           - ingress
           - catalogue
+          - catalogue-apps
           - monitoring
           - diagnostics
           - security
@@ -36,6 +37,7 @@ jobs:
           - floating-address
           - reboots
           - upgrades
+          - own-code
           - drills-restarts
           - drills-managers
           - drills-storage
@@ -63,8 +65,8 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      # For TerraformTest and WorkflowsTest.
-      - if: matrix.shard == 'install' || matrix.shard == 'packages'
+      # For CatalogueAppsTest, TerraformTest and WorkflowsTest.
+      - if: matrix.shard == 'catalogue-apps' || matrix.shard == 'install' || matrix.shard == 'packages'
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -20,7 +20,8 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
                 TelemetryImages.ALL,
                 MonitoringImages.ALL,
                 NetworkImages.ALL,
-                AlertImages.ALL)
+                AlertImages.ALL,
+                AppImages.ALL)
             .flatMap(List::stream)
             .toList(),
         ImageRecipes.UNAVAILABLE);

@@ -126,6 +126,14 @@ sealed interface ImagePart {
     }
   }
 
+  /** One file of a conda-forge package, without its dependencies. */
+  record CondaPackage(String name, String version, FileCopy file) implements ImagePart {
+    @Override
+    public String describe() {
+      return "conda-forge package " + name + " " + version;
+    }
+  }
+
   /** The CA certificate bundle at its standard path. */
   record CaCertificates() implements ImagePart {
     @Override

@@ -52,6 +52,7 @@ record LocalImageBuilder(Path home, CpuArchitecture architecture) implements Ima
       case ImagePart.CaCertificates _ -> debian.installCaCertificates(tree);
       case ImagePart.Busybox _ -> debian.installBusybox(tree);
       case ImagePart.NpmPackages packages -> install(packages, tree);
+      case ImagePart.CondaPackage conda -> install(conda, scratch, tree);
       case ImagePart.TextFile text -> install(text, tree);
     }
   }
@@ -70,6 +71,21 @@ record LocalImageBuilder(Path home, CpuArchitecture architecture) implements Ima
     for (String name : packages.versions().keySet()) {
       tree.link("/usr/local/bin/" + name, "../lib/node_modules/.bin/" + name);
     }
+  }
+
+  private static void install(ImagePart.CondaPackage conda, Path scratch, RootFileSystem tree) {
+    Path prefix = scratch.resolve("conda-" + conda.name());
+    HostCommand.of(
+            "micromamba",
+            "create",
+            "--yes",
+            "--no-deps",
+            "--channel=conda-forge",
+            "--prefix=" + prefix,
+            conda.name() + "==" + conda.version())
+        .withTimeout(Duration.ofMinutes(10))
+        .runChecked();
+    tree.copy(prefix.resolve(conda.file().from()), conda.file().to());
   }
 
   private static void install(ImagePart.TextFile text, RootFileSystem tree) {

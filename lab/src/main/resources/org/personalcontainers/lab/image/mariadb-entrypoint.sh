@@ -1,11 +1,16 @@
 #!/bin/sh
-# As in the upstream image, the first start creates the root password and one database.
+# As in the upstream image, the first start creates the root password, one database and its user.
 set -e
 [ "$1" = mariadbd ] || exec "$@"
 mkdir -p /var/lib/mysql /run/mysqld
 chown mysql /var/lib/mysql /run/mysqld
 if [ ! -d /var/lib/mysql/mysql ]; then
   password=${MARIADB_ROOT_PASSWORD:-$(cat "$MARIADB_ROOT_PASSWORD_FILE")}
+  grant=
+  if [ -n "$MARIADB_USER" ]; then
+    grant="grant all on ${MARIADB_DATABASE:-app}.* to $MARIADB_USER@'%'"
+    grant="$grant identified by '${MARIADB_PASSWORD:-$(cat "$MARIADB_PASSWORD_FILE")}';"
+  fi
   mariadb-install-db --force --user=mysql --datadir=/var/lib/mysql --skip-test-db --skip-name-resolve \
     --auth-root-authentication-method=normal --innodb-log-file-size=8M >/dev/null
   mariadbd --user=mysql --datadir=/var/lib/mysql --innodb-log-file-size=8M --bootstrap <<END
@@ -14,6 +19,7 @@ create user root@'%' identified by '$password';
 grant all on *.* to root@'%' with grant option;
 alter user root@localhost identified by '$password';
 create database if not exists ${MARIADB_DATABASE:-app};
+$grant
 END
 fi
 exec "$@" --user=mysql --datadir=/var/lib/mysql --innodb-log-file-size=8M --skip-name-resolve

@@ -3,7 +3,7 @@ package org.personalcontainers.lab.vm;
 import org.personalcontainers.lab.real.RealNode;
 
 /** An image of the node's own BusyBox. It needs no download, and fits any CPU architecture. */
-final class BusyboxImage {
+public final class BusyboxImage {
   static final String NAME = "busybox:lab";
 
   private static final String IMPORT =
@@ -18,7 +18,7 @@ final class BusyboxImage {
 
   private BusyboxImage() {}
 
-  static void createOn(RealNode node) {
+  public static void createOn(RealNode node) {
     node.output("sh", "-ec", IMPORT, "sh", NAME);
   }
 }
