@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -376,5 +377,23 @@ final class NamedVolumeCommandsTest {
     assertEquals(
         List.of("shop_data"),
         new StackData(state(), new StackRepository(cluster.documents())).convertibleVolumes());
+  }
+
+  @Test
+  void doesNotListBindingOfDeletedBlockVolume() {
+    fixture
+        .apiFixture()
+        .setVolumeSource(
+            (_, _) ->
+                new DockerVolumes(
+                    Stream.of(DATA.dockerVolume(), "shop_nas")
+                        .map(
+                            name ->
+                                new DockerVolumes.Volume(
+                                    name, Optional.of("shop"), false, Optional.empty(), false))
+                        .toList()));
+    String list = fixture.run("volume", "ls").out();
+    assertTrue(list.contains("shop_nas"), list);
+    assertFalse(list.contains("shop_data"), list);
   }
 }

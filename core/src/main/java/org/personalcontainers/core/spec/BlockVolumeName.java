@@ -5,6 +5,8 @@ package org.personalcontainers.core.spec;
  * volume is an ext4 image in the block store, mounted on one node at a time.
  */
 public record BlockVolumeName(String value) implements StringValue<BlockVolumeName> {
+  public static final String DOCKER_SUFFIX = ".block";
+
   /** The block store: the replicated volume that holds the images. */
   public static final VolumeName STORE = new VolumeName("blocks");
 
@@ -39,7 +41,7 @@ public record BlockVolumeName(String value) implements StringValue<BlockVolumeNa
    * reuse a local volume of the same name and ignore the options.
    */
   public String dockerVolume() {
-    return value + ".block";
+    return value + DOCKER_SUFFIX;
   }
 
   /** The label of the swarm node on which the volume is mounted. */

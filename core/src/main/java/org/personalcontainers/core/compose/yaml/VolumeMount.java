@@ -13,6 +13,7 @@ import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.VolumeLocation;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
@@ -40,7 +41,7 @@ public record VolumeMount(
     Optional<Long> limitBytes) {
   static final String STORAGE_KEY = "x-storage";
   static final String SIZE_KEY = "x-size";
-  static final String BLOCK_SUFFIX = ".block";
+  static final String BLOCK_SUFFIX = BlockVolumeName.DOCKER_SUFFIX;
   private static final String SHARED_SUFFIX = ".volume";
 
   /** How the file defines the source of a mount. */

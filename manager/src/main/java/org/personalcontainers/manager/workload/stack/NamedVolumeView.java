@@ -26,14 +26,14 @@ public record NamedVolumeView(ApiContext context) {
     VolumePins records = new VolumePins(context.cluster().documents());
     List<VolumePins.Pin> pins = records.all();
     List<NamedVolume> volumes = new ArrayList<>(blockVolumes(input));
-    List<String> bindings =
-        input.ledger().blocks().volumes().keySet().stream()
-            .map(BlockVolumeName::dockerVolume)
-            .toList();
+    // Docker keeps the volume that binds a block volume, also after that is deleted. It has no
+    // data.
     reported.forEach(
         (node, found) ->
             found.volumes().stream()
-                .filter(volume -> !bindings.contains(volume.name()))
+                .filter(
+                    volume ->
+                        volume.local() || !volume.name().endsWith(BlockVolumeName.DOCKER_SUFFIX))
                 .forEach(volume -> volumes.add(describe(node, volume, pins))));
     for (VolumePins.Pin pin : pins) {
       if (!reported.containsKey(pin.node()) && input.spec().nodes().containsKey(pin.node())) {
