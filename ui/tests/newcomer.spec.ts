@@ -171,6 +171,7 @@ test("sets up alerts, and shows five stacks on a phone", async ({ page }) => {
   await fill(page, "ntfy topic URL", "http://127.0.0.1:9/home");
   await press(page, "Apply");
   await expect(page.getByRole("listitem").filter({ hasText: "something is wrong" })).toContainText("Done");
+  await expect(page.getByText("Alerts are set up.")).toBeHidden();
   await checkScreen(page, "overview-apps");
   await link(page, "Events").click();
   await button(page, "Send a test").click();
