@@ -35,6 +35,8 @@ services:
       - --providers.swarm.network=proxy_traefik
       # Swarm keeps a replaced container running for 2 s, so Traefik must refresh faster.
       - --providers.swarm.refreshSeconds=1
+      # By default, Traefik would apply only one refresh in 2 s.
+      - --providers.providersThrottleDuration=200ms
       # The agent writes the certificates and the ACME challenge route to this directory.
       - --providers.file.directory=/run/personal-containers/ingress/dynamic
       - --providers.file.watch=true

@@ -3,23 +3,24 @@ package org.personalcontainers.agent.ingress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 
 /**
- * Caches a value for one second. Thread-safe: one thread loads the value while the others wait for
- * it.
+ * Caches a value for a short time. Thread-safe: one thread loads the value while the others wait
+ * for it.
  */
 final class ExpiringValue<T> {
-  private static final Duration TIME_TO_LIVE = Duration.ofSeconds(1);
-
   private final Supplier<T> loader;
+  private final Function<T, Duration> timeToLive;
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
   private Optional<T> cached = Optional.empty();
   private Duration loadedAt = Duration.ZERO;
 
-  ExpiringValue(Supplier<T> loader, MonotonicClock clock) {
+  ExpiringValue(Supplier<T> loader, Function<T, Duration> timeToLive, MonotonicClock clock) {
+    this.timeToLive = timeToLive;
     this.loader = loader;
     this.clock = clock;
   }
@@ -28,7 +29,7 @@ final class ExpiringValue<T> {
     lock.lockInterruptibly();
     try {
       return cached
-          .filter(value -> clock.now().minus(loadedAt).compareTo(TIME_TO_LIVE) < 0)
+          .filter(value -> clock.now().minus(loadedAt).compareTo(timeToLive.apply(value)) < 0)
           .orElseGet(this::load);
     } finally {
       lock.unlock();

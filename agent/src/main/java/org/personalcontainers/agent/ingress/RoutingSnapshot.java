@@ -27,6 +27,14 @@ record RoutingSnapshot(
     tasks = tasksOf(services, tasks);
   }
 
+  boolean hasStartingTask() {
+    return tasks.stream()
+        .anyMatch(
+            task ->
+                text(task, "DesiredState").equals("running")
+                    && !text(task.path("Status"), "State").equals("running"));
+  }
+
   static List<ObjectNode> exposed(List<ObjectNode> services) {
     return services.stream().filter(RoutingSnapshot::isExposed).toList();
   }

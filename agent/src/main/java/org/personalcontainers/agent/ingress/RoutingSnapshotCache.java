@@ -24,7 +24,16 @@ final class RoutingSnapshotCache {
   RoutingSnapshotCache(RoutingSource source, MonotonicClock clock) {
     this.source = source;
     this.clock = clock;
-    this.latest = new ExpiringValue<>(this::load, clock);
+    this.latest = new ExpiringValue<>(this::load, RoutingSnapshotCache::timeToLive, clock);
+  }
+
+  /**
+   * Traefik asks every second, so every other pass is served from the cache. That is too slow while
+   * a task starts, because swarm stops the task that it replaces 2 s later.
+   */
+  static Duration timeToLive(Fact<RoutingSnapshot> snapshot) {
+    return Duration.ofMillis(
+        snapshot.ifKnown().filter(RoutingSnapshot::hasStartingTask).isPresent() ? 250 : 1000);
   }
 
   /** Returns a recent snapshot for the first request of a pass. */

@@ -2,6 +2,7 @@ package org.personalcontainers.agent.ingress;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
@@ -30,8 +31,8 @@ public final class RoutingSnapshotEndpoint {
    */
   RoutingSnapshotEndpoint(
       RoutingSource source, Supplier<Fact<Set<String>>> names, MonotonicClock clock) {
-    this.snapshot = new ExpiringValue<>(source::fetch, clock);
-    this.names = new ExpiringValue<>(names, clock);
+    this.snapshot = new ExpiringValue<>(source::fetch, RoutingSnapshotCache::timeToLive, clock);
+    this.names = new ExpiringValue<>(names, _ -> Duration.ofSeconds(1), clock);
   }
 
   /**

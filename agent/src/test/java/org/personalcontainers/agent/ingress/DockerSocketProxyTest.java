@@ -205,13 +205,19 @@ class DockerSocketProxyTest {
   /**
    * A whole provider pass costs one request per list, and further passes within a second cost none.
    */
-  @Test
-  void cachesSnapshotForOneSecond() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"running, 1000", "starting, 250"})
+  void cachesSnapshotForLessTimeWhileATaskStarts(String state, int millis) throws IOException {
+    docker.respondWith(
+        "/tasks",
+        200,
+        FakeSwarmApi.resource("docker/tasks.json")
+            .replaceAll("(\"State\": *\")\\w+", "$1" + state));
     for (int times = 0; times < 10; times++) {
       assertResponse("services", get("/services"));
       assertResponse("networks", get("/networks"));
-      assertResponse("tasks", get("/tasks", BLOG_TASKS_FILTER));
-      advance(Duration.ofMillis(99));
+      assertEquals(200, get("/tasks", BLOG_TASKS_FILTER).status());
+      advance(Duration.ofMillis(millis / 10 - 1));
     }
     List<String> one = List.of("GET /services", "GET /networks", "GET /tasks");
     assertEquals(one, docker.requests());
