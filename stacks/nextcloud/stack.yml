@@ -66,7 +66,12 @@ services:
     stop_signal: SIGINT
     stop_grace_period: 1m
     healthcheck:
-      test: [CMD, pg_isready, --quiet, --host=127.0.0.1, --username=postgres]
+      # The image does not sync the line of pg_hba.conf that lets clients connect, so the first check does.
+      test:
+        - CMD-SHELL
+        - >-
+          pg_isready --quiet --host=127.0.0.1 --username=postgres &&
+          { [ -e /tmp/synced ] || { sync "$$PGDATA/pg_hba.conf" && touch /tmp/synced; }; }
       interval: 5s
       retries: 12
       start_period: 10m

@@ -32,7 +32,12 @@ services:
     stop_grace_period: 1m
     healthcheck:
       # The temporary server that creates the database does not listen on TCP.
-      test: [CMD, pg_isready, --quiet, --host=127.0.0.1]
+      # The image does not sync the line of pg_hba.conf that lets clients connect, so the first check does.
+      test:
+        - CMD-SHELL
+        - >-
+          pg_isready --quiet --host=127.0.0.1 &&
+          { [ -e /tmp/synced ] || { sync "$$PGDATA/pg_hba.conf" && touch /tmp/synced; }; }
       interval: 10s
       # Crash recovery on an SD card can take minutes.
       start_period: 10m

@@ -26,11 +26,7 @@ enum CatalogueApp {
 
   /** Returns the age up to which a power cut may lose acknowledged data, as the README states. */
   Duration lossWindow() {
-    return switch (this) {
-      case MOSQUITTO -> Duration.ofSeconds(20);
-      case NODE_RED -> Duration.ofSeconds(10);
-      default -> Duration.ZERO;
-    };
+    return this == MOSQUITTO ? Duration.ofSeconds(20) : Duration.ZERO;
   }
 
   String host() {
