@@ -40,7 +40,7 @@ final class CertificateHealthCheck implements HealthCheck {
                     name,
                     certificate,
                     "Renewal is off because ingress.email is not set in cluster.yml.",
-                    "To set ingress.email, run: pcctl cluster edit",
+                    "Set ingress.email in the settings of the web UI, or with: pcctl cluster edit",
                     input.now(),
                     findings));
     SortedMap<CertificateDomain, AcmeOrderRecord> orders = repository.orders();

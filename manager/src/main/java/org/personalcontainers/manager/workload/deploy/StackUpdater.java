@@ -150,7 +150,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         : List.of(
             "no certificate is ordered for "
                 + names.first()
-                + " because ingress.email is not set in cluster.yml; to set it, run: pcctl cluster edit");
+                + " because ingress.email is not set in cluster.yml; set it in the settings of the web UI, or with: pcctl cluster edit");
   }
 
   /** Only a warning, because the operator may run a different reverse proxy. */

@@ -111,7 +111,7 @@ public record IngressCheck(
     if (healthPath.isEmpty()) {
       return "returns 502: the container does not respond on port "
           + port
-          + "; set the port with --port, or add a health check with --health PATH";
+          + "; set the container port (--port), or a health check path (--health)";
     }
     return status == HttpProbe.NO_RESPONSE ? "does not respond" : "returns " + status;
   }
