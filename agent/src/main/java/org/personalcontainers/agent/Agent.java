@@ -95,7 +95,7 @@ import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.identity.UnixGroups;
 
 /** A running agent. Wires its components together and owns its sockets. */
-final class Agent implements AutoCloseable {
+public final class Agent implements AutoCloseable {
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(25);
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(9);
 
@@ -252,7 +252,8 @@ final class Agent implements AutoCloseable {
    *
    * @param restart exits this process so that systemd starts a new one
    */
-  static Agent start(AgentPaths paths, Consumer<String> log, Runnable restart) throws IOException {
+  public static Agent start(AgentPaths paths, Consumer<String> log, Runnable restart)
+      throws IOException {
     RefusalLog.PROCESS.logTo(log);
     Agent agent = new Agent(paths, log, restart);
     Thread.ofVirtual().name("status-poller").start(agent.poller::run);
@@ -464,7 +465,7 @@ final class Agent implements AutoCloseable {
   }
 
   /** Returns the loopback address of the TLS port that managers connect to. */
-  InetSocketAddress loopbackAddress() {
+  public InetSocketAddress loopbackAddress() {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), tlsServer.address().getPort());
   }
 

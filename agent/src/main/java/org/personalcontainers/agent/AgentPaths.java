@@ -13,7 +13,7 @@ import org.personalcontainers.core.spec.NodeName;
  *
  * @param portNumber the TLS port, or 0 for any free port
  */
-record AgentPaths(Path root, int portNumber) {
+public record AgentPaths(Path root, int portNumber) {
   /** Overrides the root directory in tests. */
   private static final String ROOT_PROPERTY = "personal-containers.root";
 
@@ -47,11 +47,11 @@ record AgentPaths(Path root, int portNumber) {
     return root.resolve("run/personal-containers");
   }
 
-  Path socket() {
+  public Path socket() {
     return socketDirectory().resolve("agent.sock");
   }
 
-  Path dockerSocket() {
+  public Path dockerSocket() {
     return root.resolve("run/docker.sock");
   }
 
@@ -65,7 +65,7 @@ record AgentPaths(Path root, int portNumber) {
   }
 
   /** The directory that the ingress container mounts. */
-  Path ingress() {
+  public Path ingress() {
     return socketDirectory().resolve("ingress");
   }
 

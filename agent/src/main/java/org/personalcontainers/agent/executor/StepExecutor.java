@@ -26,7 +26,7 @@ public final class StepExecutor {
   private final NetworkStepExecutor networks;
   private final StackStepExecutor stacks;
   private final GlusterPoolStepExecutor pool;
-  private final LocalStorageStepExecutor localStorage;
+  private final NodeStorageStepExecutor localStorage;
   private final RecoveryStepExecutor recovery;
   private final HostSystem system;
 
@@ -51,7 +51,7 @@ public final class StepExecutor {
     this.networks = new NetworkStepExecutor(docker);
     this.stacks = new StackStepExecutor(docker, host, payload);
     this.pool = new GlusterPoolStepExecutor(node, gluster, host);
-    this.localStorage = new LocalStorageStepExecutor(gluster, host);
+    this.localStorage = new NodeStorageStepExecutor(gluster, host);
   }
 
   public StepResult execute(NodeStep step) {

@@ -213,19 +213,19 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
 
   private void requireNode(Step step, NodeName name) {
     if (!context.spec().nodes().containsKey(name)) {
-      violations.add(PlanInvariant.NOT_IN_SPEC, step, "node " + name + " is not in the spec");
+      violations.add(PlanInvariant.NOT_IN_SPEC, step, "node " + name + " is not in cluster.yml");
     }
   }
 
   private void requireNetwork(Step step, NetworkName name) {
     if (!context.spec().networks().containsKey(name)) {
-      violations.add(PlanInvariant.NOT_IN_SPEC, step, "network " + name + " is not in the spec");
+      violations.add(PlanInvariant.NOT_IN_SPEC, step, "network " + name + " is not in cluster.yml");
     }
   }
 
   private void requireVolume(Step step, VolumeName name) {
     if (!context.spec().storage().volumes().containsKey(name)) {
-      violations.add(PlanInvariant.NOT_IN_SPEC, step, "volume " + name + " is not in the spec");
+      violations.add(PlanInvariant.NOT_IN_SPEC, step, "volume " + name + " is not in cluster.yml");
     }
   }
 

@@ -228,7 +228,7 @@ public record HostChecks(
                     status.host().ifKnown().stream()
                         .flatMap(host -> host.hosts().values().stream())
                         .toList()))
-        : check("ufw").passed("ufw is disabled or lets containers reach their node.");
+        : check("ufw").passed("ufw does not block connections from containers to their node.");
   }
 
   private DiagnosticResult dockerVersion() {

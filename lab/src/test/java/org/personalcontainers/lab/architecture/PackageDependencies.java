@@ -13,7 +13,8 @@ import java.util.Set;
 
 /**
  * The packages of each module, and the packages of the same module that each can depend on. A
- * module's root package does the wiring: it can depend on all of them, and none can depend on it.
+ * module's root package does the wiring: it can depend on all of them, and only AOT training can
+ * depend on it.
  *
  * @param root the package that contains all modules
  */
@@ -29,6 +30,7 @@ record PackageDependencies(String root) {
           Map.entry("transport.http", Set.of("transport.acceptor", "transport.identity")),
           Map.entry("transport.enrollment", Set.of("transport.identity")),
           Map.entry("transport.join", Set.of("transport.identity")),
+          Map.entry("agent.aot", Set.of("agent", "agent.docker.client")),
           Map.entry(
               "agent.background",
               Set.of(
@@ -97,6 +99,15 @@ record PackageDependencies(String root) {
           Map.entry("agent.upload", Set.of("agent.docker.client")),
           Map.entry("agent.usage", Set.of("agent.docker.client")),
           Map.entry("manager.access", Set.of("manager.cluster.join", "manager.store")),
+          Map.entry(
+              "manager.aot",
+              Set.of(
+                  "manager.access",
+                  "manager.cluster.peer",
+                  "manager.cluster.peer.jgroups",
+                  "manager.server",
+                  "manager.store.encryption",
+                  "manager.store.events")),
           Map.entry(
               "manager.api",
               Set.of(

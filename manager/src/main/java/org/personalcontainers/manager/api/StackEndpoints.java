@@ -43,9 +43,9 @@ import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.registry.ImageExistenceCheck;
 import org.personalcontainers.manager.workload.registry.ImageUpdateRecord;
+import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRepository;
-import org.personalcontainers.manager.workload.stack.StackView;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
 record StackEndpoints(
@@ -111,7 +111,7 @@ record StackEndpoints(
 
   private StackList stacks(ClusterSnapshot snapshot) {
     List<StackList.Stack> all =
-        StackView.of(context, snapshot).all().stream()
+        StackListBuilder.of(context, snapshot).all().stream()
             .map(stack -> withWaitReason(stack, snapshot))
             .toList();
     List<StackList.ImageUpdate> updates = ImageUpdateRecord.list(context.cluster().documents());
@@ -269,7 +269,8 @@ record StackEndpoints(
     List<String> names = new ArrayList<>();
     change
         .services()
-        .forEach(service -> names.add(service.name() + " " + StackView.describe(service.kind())));
+        .forEach(
+            service -> names.add(service.name() + " " + StackListBuilder.describe(service.kind())));
     switch (change.outcome()) {
       case CHANGED ->
           context.recordEvent(

@@ -15,7 +15,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.NameListFormatter;
-import org.personalcontainers.manager.workload.stack.StackView;
+import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** The stack logs endpoint. The agent on a swarm manager node reads the logs from Docker. */
@@ -29,7 +29,7 @@ record StackLogEndpoints(ApiContext context) {
 
   private StackLogs logs(ApiRequest apiRequest) {
 
-    StackView view = StackView.of(context, context.snapshot());
+    StackListBuilder view = StackListBuilder.of(context, context.snapshot());
     StackList.Stack stack = stack(view, apiRequest);
     List<StackList.Service> services = services(stack, apiRequest);
     if (stack.state() == StackList.State.STOPPED) {
@@ -52,7 +52,7 @@ record StackLogEndpoints(ApiContext context) {
         : withEmptyLogNotices(logs, services);
   }
 
-  private static StackList.Stack stack(StackView view, ApiRequest apiRequest) {
+  private static StackList.Stack stack(StackListBuilder view, ApiRequest apiRequest) {
     StackName name = apiRequest.path(ApiParameters.STACK);
     List<StackList.Stack> all = view.all();
     return all.stream()

@@ -37,7 +37,7 @@ import org.personalcontainers.manager.control.state.ClusterSnapshot;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.status.NetworkView;
 import org.personalcontainers.manager.monitoring.status.StatusView;
-import org.personalcontainers.manager.monitoring.status.VolumeView;
+import org.personalcontainers.manager.monitoring.status.VolumeListBuilder;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
 import org.personalcontainers.manager.storage.backup.BackupService;
 import org.personalcontainers.manager.storage.heal.VolumeHealService;
@@ -227,7 +227,7 @@ record StatusEndpoints(
     ClusterSnapshot snapshot = context.snapshot();
     PlanningInput input = snapshot.input();
     VolumeList shared =
-        new VolumeView(input, monitor().reportWithoutPolling(snapshot).findings()).all();
+        new VolumeListBuilder(input, monitor().reportWithoutPolling(snapshot).findings()).all();
     return apiRequest.query(ApiParameters.NAMED_VOLUMES).orElse(false)
         ? new VolumeList(shared.volumes(), new NamedVolumeView(context).all(input))
         : shared;

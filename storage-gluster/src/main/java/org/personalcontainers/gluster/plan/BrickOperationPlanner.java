@@ -150,10 +150,8 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     } else if (moveBricks(steps, task, volumes)) {
       if (input.ledger().hasBrickOn(old)) {
         steps.fail(
-            "a volume that cluster.yml does not place on "
-                + task.newNode()
-                + " still has a brick on "
-                + old);
+            "%s still stores a replica of a volume whose nodes in cluster.yml do not include %s"
+                .formatted(old, task.newNode()));
       } else if (!input.ledger().blocks().heldBy(old).isEmpty()) {
         steps.progress("moving the block volumes off " + old, 0, 0);
         steps.waitFor(

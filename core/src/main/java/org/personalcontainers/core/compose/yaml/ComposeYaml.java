@@ -19,8 +19,8 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.DecodedText;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.SourcePosition;
-import org.personalcontainers.core.spec.tree.SourceText;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
@@ -37,9 +37,9 @@ public final class ComposeYaml {
    */
   public static ComposeParseResult parse(String file, String text, VariableValues values) {
     ParseContext problems = new ParseContext(ComposeErrorHints.COMPOSE, file, text);
-    return switch (SourceText.of(text, problems)) {
-      case SourceText.Invalid() -> new ComposeParseResult.Invalid(problems.problems());
-      case SourceText.Lines(var lines) ->
+    return switch (SanitizedSource.of(text, problems)) {
+      case SanitizedSource.Invalid() -> new ComposeParseResult.Invalid(problems.problems());
+      case SanitizedSource.Lines(var lines) ->
           parse(lines, problems, new ParseContext(ComposeErrorHints.COMPOSE, file, text), values);
     };
   }
@@ -118,9 +118,9 @@ public final class ComposeYaml {
    */
   public static List<StackSetting> settings(String text, VariableValues values) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
-    return switch (SourceText.of(text, context)) {
-      case SourceText.Invalid() -> List.of();
-      case SourceText.Lines(var lines) -> {
+    return switch (SanitizedSource.of(text, context)) {
+      case SanitizedSource.Invalid() -> List.of();
+      case SanitizedSource.Lines(var lines) -> {
         YamlNode.Mapping tree = new YamlTreeReader(lines, context).read();
         yield settings(lines, tree, values, new ComposeDiagnostics(context, context)).settings();
       }
@@ -130,7 +130,7 @@ public final class ComposeYaml {
   /** Returns the values as {@link #parse} uses them, with the defaults of the file's settings. */
   public static VariableValues withDefaults(String text, VariableValues values) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
-    return SourceText.of(text, context) instanceof SourceText.Lines(var lines)
+    return SanitizedSource.of(text, context) instanceof SanitizedSource.Lines(var lines)
         ? settings(
                 lines,
                 new YamlTreeReader(lines, context).read(),
@@ -143,9 +143,9 @@ public final class ComposeYaml {
   /** Returns the file as it was written, without interpolation. Errors are ignored. */
   public static YamlNode tree(String text) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
-    return switch (SourceText.of(text, context)) {
-      case SourceText.Invalid() -> new YamlNode.Invalid(new SourcePosition(1, 1));
-      case SourceText.Lines(var lines) -> new YamlTreeReader(lines, context).read();
+    return switch (SanitizedSource.of(text, context)) {
+      case SanitizedSource.Invalid() -> new YamlNode.Invalid(new SourcePosition(1, 1));
+      case SanitizedSource.Lines(var lines) -> new YamlTreeReader(lines, context).read();
     };
   }
 

@@ -5,7 +5,7 @@ import org.personalcontainers.core.compose.EnvParseResult;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.tree.DecodedText;
 import org.personalcontainers.core.spec.tree.ParseContext;
-import org.personalcontainers.core.spec.tree.SourceText;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 
 /** Parses env files such as .env. The methods do no I/O and never block or throw. */
 public final class EnvFileParser {
@@ -23,9 +23,10 @@ public final class EnvFileParser {
     }
     ParseContext context = new ParseContext(EnvFileErrorHints.ENV, file, text);
     VariableValues values =
-        switch (SourceText.of(text, context)) {
-          case SourceText.Invalid() -> VariableValues.NONE;
-          case SourceText.Lines(var lines) -> new EnvLineParser(lines, overrides, context).parse();
+        switch (SanitizedSource.of(text, context)) {
+          case SanitizedSource.Invalid() -> VariableValues.NONE;
+          case SanitizedSource.Lines(var lines) ->
+              new EnvLineParser(lines, overrides, context).parse();
         };
     return context.isEmpty()
         ? new EnvParseResult.Parsed(values)

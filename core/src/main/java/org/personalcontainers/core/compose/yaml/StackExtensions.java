@@ -10,7 +10,7 @@ import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
-import org.personalcontainers.core.spec.tree.SourceText;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
@@ -68,7 +68,7 @@ public final class StackExtensions {
   static <T> Optional<T> read(
       String text, VariableValues values, UnaryOperator<VariableValue> filter, Parser<T> parser) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
-    if (!(SourceText.of(text, context) instanceof SourceText.Lines(var lines))) {
+    if (!(SanitizedSource.of(text, context) instanceof SanitizedSource.Lines(var lines))) {
       return Optional.empty();
     }
     ComposeDiagnostics diagnostics = new ComposeDiagnostics(context, context);

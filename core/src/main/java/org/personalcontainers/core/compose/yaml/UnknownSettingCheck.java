@@ -13,7 +13,7 @@ import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
-import org.personalcontainers.core.spec.tree.SourceText;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
 /** Finds settings in cluster.yml that the catalogue stack does not have. They are usually typos. */
@@ -28,7 +28,7 @@ public final class UnknownSettingCheck {
    */
   public static List<FileProblem> find(String yaml, Collection<StackSpec> stacks) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "cluster.yml", yaml);
-    if (SourceText.of(yaml, context) instanceof SourceText.Lines(var lines)) {
+    if (SanitizedSource.of(yaml, context) instanceof SanitizedSource.Lines(var lines)) {
       context.indexPositions(new YamlTreeReader(lines, context).read());
     }
     stacks.forEach(stack -> check(stack, context));

@@ -46,7 +46,7 @@ public final class YamlScalars {
 
   /** Escapes invisible characters. */
   private static String escaped(int codePoint) {
-    if (!SourceText.isInvisible(codePoint)) {
+    if (!SanitizedSource.isInvisible(codePoint)) {
       return Character.toString(codePoint);
     }
     return codePoint > 0xffff ? "\\U%08x".formatted(codePoint) : "\\u%04x".formatted(codePoint);

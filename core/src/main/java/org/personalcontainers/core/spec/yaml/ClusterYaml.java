@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.tree.DecodedText;
 import org.personalcontainers.core.spec.tree.ParseContext;
-import org.personalcontainers.core.spec.tree.SourceText;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.ValueOrigins;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
@@ -28,7 +28,7 @@ public final class ClusterYaml {
    */
   public static ClusterSpecResult parse(String file, String text, HostNameResolver resolver) {
     ParseContext context = new ParseContext(SpecFileType.CLUSTER, file, text);
-    SourceText source = SourceText.of(text, context);
+    SanitizedSource source = SanitizedSource.of(text, context);
     return parse(source, context, resolver);
   }
 
@@ -42,10 +42,10 @@ public final class ClusterYaml {
   }
 
   private static ClusterSpecResult parse(
-      SourceText source, ParseContext context, HostNameResolver resolver) {
+      SanitizedSource source, ParseContext context, HostNameResolver resolver) {
     return switch (source) {
-      case SourceText.Invalid() -> new ClusterSpecResult.Invalid(context.problems());
-      case SourceText.Lines(var lines) -> {
+      case SanitizedSource.Invalid() -> new ClusterSpecResult.Invalid(context.problems());
+      case SanitizedSource.Lines(var lines) -> {
         YamlNode.Mapping tree = new YamlTreeReader(lines, context).read();
         context.indexPositions(tree);
         yield new ClusterSpecParser(context, resolver).parse(tree);

@@ -3,7 +3,7 @@ package org.personalcontainers.core.spec.yaml;
 import java.util.List;
 import org.personalcontainers.core.spec.tree.DecodedText;
 import org.personalcontainers.core.spec.tree.ParseContext;
-import org.personalcontainers.core.spec.tree.SourceText;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
@@ -14,9 +14,9 @@ public final class JoinYaml {
   /** Parses text. */
   public static JoinFileResult parse(String file, String text) {
     ParseContext context = new ParseContext(SpecFileType.JOIN, file, text);
-    return switch (SourceText.of(text, context)) {
-      case SourceText.Invalid() -> new JoinFileResult.Invalid(context.problems());
-      case SourceText.Lines(var lines) -> {
+    return switch (SanitizedSource.of(text, context)) {
+      case SanitizedSource.Invalid() -> new JoinFileResult.Invalid(context.problems());
+      case SanitizedSource.Lines(var lines) -> {
         YamlNode.Mapping tree = new YamlTreeReader(lines, context).read();
         context.indexPositions(tree);
         yield new JoinFileParser(context).parse(tree);

@@ -61,7 +61,7 @@ record StorageParser(ParseContext context, PartialNodeSpecs nodes) {
             .flatMap(StorageSpec::defaultVolume)
             .ifPresent(model -> parsed.add(volumeParser.blockStore(storage.path(VOLUMES), model)));
       }
-      new VolumePathValidator(context).validate(parsed);
+      new MountAndBrickPathValidator(context).validate(parsed);
     }
     return context.isEmpty() && driver.isPresent()
         ? Optional.of(new StorageSpec(driver.get(), specs(parsed), tls, blockVolumes))

@@ -19,11 +19,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.tree.SourceText;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 
 /** Any compose file must be parsed or rejected quickly. */
 class ComposeResourceLimitsTest {
-  private static final int MAX_CHARACTERS = SourceText.MAX_CHARACTERS;
+  private static final int MAX_CHARACTERS = SanitizedSource.MAX_CHARACTERS;
   private static final Duration MAX_CPU_TIME = Duration.ofSeconds(5);
   private static final VariableValues VALUES =
       VariableValues.plain(Map.of("A", "a".repeat(10_000)));

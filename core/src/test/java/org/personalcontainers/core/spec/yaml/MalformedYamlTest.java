@@ -28,11 +28,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.ParseContext;
-import org.personalcontainers.core.spec.tree.SourceText;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 
 /** Any input is quickly parsed or rejected, and every error points at a line of the file. */
 class MalformedYamlTest {
-  private static final int MILLION = SourceText.MAX_CHARACTERS;
+  private static final int MILLION = SanitizedSource.MAX_CHARACTERS;
   private static final Duration MAX_CPU_TIME = Duration.ofSeconds(5);
   private static final List<String> FILES = files();
 

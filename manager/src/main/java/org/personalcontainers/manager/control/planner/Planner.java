@@ -20,7 +20,7 @@ import org.personalcontainers.gluster.plan.VolumeDeletionPlanner;
 public final class Planner {
   private final List<ResourcePlanner> planners =
       List.of(
-          // First, so that a glusterd that is not running yet starts only once.
+          // Runs before HostPlanner starts glusterd, so that glusterd needs no restart for TLS.
           new StorageTlsPlanner(),
           new HostPlanner(),
           new JobCleanupPlanner(),

@@ -11,7 +11,7 @@ import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.request.NameListFormatter;
-import org.personalcontainers.manager.monitoring.status.VolumeView;
+import org.personalcontainers.manager.monitoring.status.VolumeListBuilder;
 
 /**
  * Reports that there is no leader. This manager cannot tell dead managers from a network partition,
@@ -114,7 +114,7 @@ final class QuorumHealthCheck implements HealthCheck {
 
   private static String unavailableVolumes(HealthInput input) {
     StringBuilder text = new StringBuilder();
-    for (VolumeList.Volume volume : new VolumeView(input.cluster()).all().volumes()) {
+    for (VolumeList.Volume volume : new VolumeListBuilder(input.cluster()).all().volumes()) {
       List<NodeName> nodes =
           volume.mounts().stream()
               .filter(mount -> volume.replication().isPresent() && isUnavailable(mount.state()))

@@ -18,14 +18,14 @@ import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.operation.OperationView;
-import org.personalcontainers.manager.monitoring.status.VolumeView;
+import org.personalcontainers.manager.monitoring.status.VolumeListBuilder;
 
 /** Builds the status of volumes from the same measurements as the findings. */
 record VolumeStatusView(HealthInput input, HealthReport report, HealRateTracker rates) {
   VolumeStatusList all() {
     List<VolumeStatusList.Item> items = new ArrayList<>();
     for (VolumeList.Volume volume :
-        new VolumeView(input.cluster(), report.findings()).all().volumes()) {
+        new VolumeListBuilder(input.cluster(), report.findings()).all().volumes()) {
       VolumeState.all(input).stream()
           .filter(state -> state.name().equals(volume.name()))
           .forEach(state -> items.add(item(volume, state)));

@@ -214,7 +214,7 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
   }
 
   private List<NodeDetails.Mount> mounts(SortedMap<HostPath, MountStatus> mounts) {
-    VolumeView volumes = new VolumeView(input);
+    VolumeListBuilder volumes = new VolumeListBuilder(input);
     List<NodeDetails.Mount> all = new ArrayList<>();
     mounts.forEach(
         (path, mount) -> all.add(new NodeDetails.Mount(path, volumes.state(path, mount))));

@@ -67,7 +67,7 @@ public record TraefikNameCheck(
     }
   }
 
-  /** Returns all other stacks that are desired to run. */
+  /** Returns all other stacks whose desired state is running. */
   public SortedMap<StackName, RenderedStack> others() {
     SortedMap<StackName, RenderedStack> others = new TreeMap<>();
     state

@@ -20,7 +20,7 @@ import org.personalcontainers.manager.workload.stack.StackRevision;
  * Rejects a routing rule that another stack uses. With identical rules, Traefik silently routes
  * requests to either stack.
  *
- * @param others all other stacks that are desired to run
+ * @param others all other stacks whose desired state is running
  */
 record TraefikRuleCheck(SortedMap<StackName, RenderedStack> others) {
   private static final Pattern RULE = Pattern.compile("(traefik\\.http\\.routers\\.[^.]+)\\.rule");

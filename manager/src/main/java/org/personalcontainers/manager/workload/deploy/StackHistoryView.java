@@ -27,9 +27,9 @@ import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
-import org.personalcontainers.manager.workload.stack.StackView;
 
 /** Builds the API representation of the revisions of one stack. */
 public record StackHistoryView(ApiContext context, StackName name) {
@@ -79,7 +79,7 @@ public record StackHistoryView(ApiContext context, StackName name) {
   private Map<Integer, Status> statuses() {
     StackUpdater updater = new StackUpdater(context, name);
     StackList.State state =
-        StackView.of(context, context.snapshot())
+        StackListBuilder.of(context, context.snapshot())
             .of(name)
             .map(StackList.Stack::state)
             .orElse(StackList.State.UNKNOWN);

@@ -25,8 +25,8 @@ import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.control.agents.IngressClient;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.manager.workload.stack.StackRepository;
-import org.personalcontainers.manager.workload.stack.StackView;
 import org.personalcontainers.transport.http.HttpProbe;
 
 /**
@@ -149,7 +149,7 @@ public final class HealthGateController {
     for (Deployment deployment : watched) {
       Optional<StackStatus> status = Optional.ofNullable(observed.get().get(deployment.stack()));
       List<StackList.Service> services =
-          StackView.services(pass.get().input(), deployment.desired(), status);
+          StackListBuilder.services(pass.get().input(), deployment.desired(), status);
       boolean awaitsRegistry =
           status.stream()
               .flatMap(stack -> stack.services().values().stream())

@@ -160,7 +160,7 @@ public record StackRevisionRetention(
         .map(DesiredStack.Running.class::cast);
   }
 
-  /** Returns the revision that is desired to run, or to run at the next start. */
+  /** Returns the revision that should be running, or that the next start deploys. */
   public Optional<StackRevision> current() {
     return desired()
         .flatMap(StackStateLookup::content)

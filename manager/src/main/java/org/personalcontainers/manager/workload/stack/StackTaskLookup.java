@@ -22,7 +22,7 @@ public record StackTaskLookup(ApiContext context) {
    * @throws ApiException if the stack does not exist or no swarm manager responds
    */
   public StackTasks list(StackName name) {
-    StackView view = StackView.of(context, context.snapshot());
+    StackListBuilder view = StackListBuilder.of(context, context.snapshot());
     if (view.of(name).isEmpty()) {
       throw ApiException.notFound(
           "stack \"" + name + "\" not found", "to list stacks, run: pcctl stack ls");

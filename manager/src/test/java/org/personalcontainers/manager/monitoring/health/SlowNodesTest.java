@@ -31,7 +31,7 @@ import org.personalcontainers.manager.control.request.FakeIngressClient;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.manager.monitoring.status.NodeView;
 import org.personalcontainers.manager.store.events.EventLog;
-import org.personalcontainers.manager.workload.stack.StackView;
+import org.personalcontainers.manager.workload.stack.StackListBuilder;
 
 /** Tests what the API shows while nodes do not report their status in time. */
 class SlowNodesTest {
@@ -93,13 +93,13 @@ class SlowNodesTest {
 
   @Test
   void showsLastKnownValuesWithTheirAgeIfNoObservationArrives() throws InterruptedException {
-    List<StackList.Stack> stacks = StackView.of(context, monitor.snapshot()).all();
+    List<StackList.Stack> stacks = StackListBuilder.of(context, monitor.snapshot()).all();
     now = now.plusSeconds(7);
     timeOutEverywhere();
 
     assertEquals(Collections.nCopies(3, NodeState.SLOW), states());
     assertEquals(Optional.of(7L), NodeView.all(monitor.snapshot()).getFirst().ageSeconds());
-    assertEquals(stacks, StackView.of(context, monitor.snapshot()).all());
+    assertEquals(stacks, StackListBuilder.of(context, monitor.snapshot()).all());
     assertEquals(
         VolumeStatusList.Health.HEALTHY,
         monitor.volumes(monitor.snapshot()).volumes().getFirst().health());

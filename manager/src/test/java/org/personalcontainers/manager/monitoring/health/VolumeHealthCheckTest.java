@@ -27,7 +27,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
-import org.personalcontainers.manager.monitoring.status.VolumeView;
+import org.personalcontainers.manager.monitoring.status.VolumeListBuilder;
 
 class VolumeHealthCheckTest {
   private static final VolumeName DOCKER = new VolumeName("docker");
@@ -158,7 +158,10 @@ class VolumeHealthCheckTest {
     String remedy = only(FindingCode.BRICK_EMPTIED, inputs).remedy();
     assertWording(remedy);
     VolumeList.Volume volume =
-        new VolumeView(inputs.build().cluster(), inputs.findings()).all().volumes().getFirst();
+        new VolumeListBuilder(inputs.build().cluster(), inputs.findings())
+            .all()
+            .volumes()
+            .getFirst();
     assertEquals(List.of(FindingCode.BRICK_EMPTIED), volume.findings());
     assertEquals(
         List.of(BrickState.ONLINE, BrickState.EMPTIED, BrickState.ONLINE),

@@ -1,4 +1,4 @@
-package org.personalcontainers.manager;
+package org.personalcontainers.manager.aot;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -26,7 +26,7 @@ import org.personalcontainers.core.step.StorageStep;
  * Executes storage steps that affect only this node: its Gluster peer ID, brick directories and
  * mounts.
  */
-record LocalStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
+record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
   StepResult restorePeer(StorageStep.RestorePeer step) {
     return StepResults.ifKnown(gluster.pool(), pool -> restorePeer(step, pool));
   }

@@ -12,7 +12,7 @@ import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 
 /** Validates volume paths against each other and against system directories. */
-record VolumePathValidator(ParseContext context) {
+record MountAndBrickPathValidator(ParseContext context) {
   /** Directories whose existing content a mount would hide. */
   private static final Set<String> SHARED_DIRECTORIES =
       Set.of("/home", "/media", "/mnt", "/opt", "/root", "/srv", "/usr", "/var", "/var/lib");
@@ -45,7 +45,7 @@ record VolumePathValidator(ParseContext context) {
 
   void validate(List<PartialVolumeSpec> volumes) {
     List<PathUse> previous = new ArrayList<>();
-    for (PathUse path : volumes.stream().flatMap(VolumePathValidator::pathsOf).toList()) {
+    for (PathUse path : volumes.stream().flatMap(MountAndBrickPathValidator::pathsOf).toList()) {
       checkSystem(path);
       previous.stream()
           .filter(other -> conflicts(other, path))

@@ -16,7 +16,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.api.ApiFixture;
 
-class VolumeViewTest {
+class VolumeListBuilderTest {
   /** The volume docker was created with two nodes, and the volume shared was added later. */
   private static final String GROWN = "local-volume-after-growth";
 
@@ -34,7 +34,7 @@ class VolumeViewTest {
   }
 
   private static List<VolumeList.Volume> volumes(String folder) {
-    return new VolumeView(planningInput(folder)).all().volumes();
+    return new VolumeListBuilder(planningInput(folder)).all().volumes();
   }
 
   private static PlanningInput planningInput(String folder) {

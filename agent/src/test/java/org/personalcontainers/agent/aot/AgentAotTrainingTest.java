@@ -1,4 +1,4 @@
-package org.personalcontainers.agent;
+package org.personalcontainers.agent.aot;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 

@@ -24,8 +24,8 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
 
 /** Builds the API representation of the volumes. */
-public record VolumeView(PlanningInput input, List<Finding> findings) {
-  public VolumeView(PlanningInput input) {
+public record VolumeListBuilder(PlanningInput input, List<Finding> findings) {
+  public VolumeListBuilder(PlanningInput input) {
     this(input, List.of());
   }
 
@@ -124,7 +124,7 @@ public record VolumeView(PlanningInput input, List<Finding> findings) {
   }
 
   private List<VolumeList.Brick> recordedBricks(VolumeName name) {
-    return volumeRecord(name).map(VolumeView::recordedBricks).orElse(List.of());
+    return volumeRecord(name).map(VolumeListBuilder::recordedBricks).orElse(List.of());
   }
 
   private static List<VolumeList.Brick> recordedBricks(VolumeRecord volumeRecord) {

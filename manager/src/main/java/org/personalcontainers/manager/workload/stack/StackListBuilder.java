@@ -43,7 +43,7 @@ import org.personalcontainers.manager.control.state.ClusterSnapshot;
  * @param deploying the stacks that a step may be deploying right now
  * @param deployError returns the reason why a stack's last deploy step failed
  */
-public record StackView(
+public record StackListBuilder(
     PlanningInput input,
     Set<StackName> deploying,
     StackRepository repository,
@@ -54,8 +54,8 @@ public record StackView(
    * Uses the current cluster state, so that stacks deployed since the last observation are
    * included.
    */
-  public static StackView of(ApiContext context, ClusterSnapshot snapshot) {
-    return new StackView(
+  public static StackListBuilder of(ApiContext context, ClusterSnapshot snapshot) {
+    return new StackListBuilder(
         context.state().planningInput(snapshot.input()),
         DeployingStacks.of(snapshot.input(), snapshot.plan()),
         StackRepository.of(context),

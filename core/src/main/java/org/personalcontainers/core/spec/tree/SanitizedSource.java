@@ -8,20 +8,20 @@ import org.yaml.snakeyaml.reader.StreamReader;
  * The lines of a file, checked for size and with invisible characters replaced, ready for the YAML
  * scanner.
  */
-public sealed interface SourceText {
+public sealed interface SanitizedSource {
   /** Enough for more than 10,000 nodes. A larger file is most likely the wrong file. */
   int MAX_CHARACTERS = 1024 * 1024;
 
-  record Lines(List<String> lines) implements SourceText {
+  record Lines(List<String> lines) implements SanitizedSource {
     public Lines {
       lines = List.copyOf(lines);
     }
   }
 
   /** The file cannot be parsed. A problem has been recorded. */
-  record Invalid() implements SourceText {}
+  record Invalid() implements SanitizedSource {}
 
-  static SourceText of(String text, ParseContext context) {
+  static SanitizedSource of(String text, ParseContext context) {
     if (text.length() > MAX_CHARACTERS) {
       context.add(
           KeyPath.ROOT,
@@ -31,7 +31,7 @@ public sealed interface SourceText {
       return new Invalid();
     }
     List<String> lines = lines(text);
-    if (lines.stream().allMatch(SourceText::isBlankOrComment)) {
+    if (lines.stream().allMatch(SanitizedSource::isBlankOrComment)) {
       context.add(
           KeyPath.ROOT,
           SourcePosition.START,
@@ -61,7 +61,7 @@ public sealed interface SourceText {
   }
 
   private static String replaceInvisible(String line, int number, ParseContext context) {
-    if (line.codePoints().noneMatch(SourceText::isInvisible)) {
+    if (line.codePoints().noneMatch(SanitizedSource::isInvisible)) {
       return line;
     }
     StringBuilder visible = new StringBuilder();

@@ -1,4 +1,4 @@
-package org.personalcontainers.agent;
+package org.personalcontainers.agent.aot;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.personalcontainers.agent.Agent;
+import org.personalcontainers.agent.AgentPaths;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.json.AgentProtocol;

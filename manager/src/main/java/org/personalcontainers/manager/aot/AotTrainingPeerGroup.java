@@ -1,4 +1,4 @@
-package org.personalcontainers.manager;
+package org.personalcontainers.manager.aot;
 
 import java.io.IOException;
 import java.net.InetAddress;
