@@ -413,11 +413,11 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     }
 
     if (step.loss() == StorageStep.RemoveBricks.Loss.NONE
-        && volume.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
+        && volume.bricks().stream().allMatch(Brick::isOnline)
         && !volume.pendingHeals().equals(Fact.known(0))) {
       return StepResults.retry("files of volume " + step.volume() + " are pending heal");
     }
-    return remaining.stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
+    return remaining.stream().allMatch(Brick::isOnline)
         ? StepResults.from(
             gluster.removeBricks(step.volume(), step.bricks(), step.replicas(), hosts))
         : StepResults.stale("a remaining brick of volume " + step.volume() + " is not online");

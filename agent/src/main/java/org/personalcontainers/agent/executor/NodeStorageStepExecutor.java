@@ -140,9 +140,7 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
       StorageStep.MountVolume step, SortedMap<HostPath, MountStatus> mounts) {
     MountStatus mount = mounts.get(step.mountPoint());
     boolean isMounted =
-        mount != null
-            && mount.source().equals(step.source())
-            && mount.health() == MountStatus.Health.RESPONSIVE;
+        mount != null && mount.source().equals(step.source()) && mount.isResponsive();
     return isMounted
         ? StepResults.done()
         : StepResults.from(
@@ -201,7 +199,7 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
     if (mount == null) {
       return StepResults.retry("nothing is mounted at " + step.mountPoint());
     }
-    if (mount.health() != MountStatus.Health.RESPONSIVE) {
+    if (!mount.isResponsive()) {
       return StepResults.retry("the mount at " + step.mountPoint() + " is not responding");
     }
     return mount.tree() == MountStatus.Tree.COMPLETE

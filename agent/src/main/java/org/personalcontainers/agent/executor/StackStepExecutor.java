@@ -9,12 +9,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.DaemonResult;
@@ -135,26 +133,19 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
     private BindMountPaths() {}
 
     static SortedSet<HostPath> of(RenderedStack stack) {
-      return services(stack)
+      return ComposeYaml.services(stack)
           .flatMap(BindMountPaths::paths)
           .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the services that bind-mount a path within one of the mount points. */
     static SortedSet<ServiceName> servicesUsing(Set<HostPath> mountPoints, RenderedStack stack) {
-      return services(stack)
+      return ComposeYaml.services(stack)
           .filter(
               service ->
                   paths(service).anyMatch(path -> mountPoints.stream().anyMatch(path::isWithin)))
           .map(ComposeService::name)
           .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Stream<ComposeService> services(RenderedStack stack) {
-      return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
-              instanceof ComposeParseResult.Parsed(var file, var _)
-          ? file.services().values().stream()
-          : Stream.empty();
     }
 
     private static Stream<HostPath> paths(ComposeService service) {

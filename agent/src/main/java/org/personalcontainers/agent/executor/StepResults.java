@@ -51,13 +51,9 @@ final class StepResults {
    * node and only the operator can fix it.
    */
   static StepResult from(DaemonResult result, String remedy) {
-    return switch (result) {
-      case DaemonResult.Rejected(String reason) -> new StepResult.Blocked(reason, remedy);
-      case DaemonResult.Done done -> done();
-      case DaemonResult.Busy(String reason) -> retry(reason);
-      case DaemonResult.Outdated(String reason) -> stale(reason);
-      case DaemonResult.Indeterminate(String reason) -> unknownOutcome(reason);
-    };
+    return result instanceof DaemonResult.Rejected(String reason)
+        ? new StepResult.Blocked(reason, remedy)
+        : from(result);
   }
 
   private static StepResult unknownOutcome(String reason) {

@@ -1,12 +1,11 @@
 package org.personalcontainers.agent.join;
 
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 import org.personalcontainers.transport.join.JoinChallenge;
 import org.personalcontainers.transport.join.JoinDecision;
@@ -24,8 +23,6 @@ import org.personalcontainers.transport.join.Nonce;
 public final class JoinServer {
   /** The same response for a wrong key, an unknown key, and a proof from another connection. */
   static final JoinDecision INVALID_PROOF = new JoinDecision.Rejected("invalid join key proof");
-
-  private static final String MAC = "HmacSHA256";
 
   private final byte[] secret = new byte[32];
   private final NodePublicKey ownKey;
@@ -83,12 +80,7 @@ public final class JoinServer {
   }
 
   private Nonce nonce(TlsChannelBinding exporter) {
-    try {
-      Mac mac = Mac.getInstance(MAC);
-      mac.init(new SecretKeySpec(secret, MAC));
-      return new Nonce(HexFormat.of().formatHex(mac.doFinal(exporter.bytes())));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the JDK does not provide " + MAC, e);
-    }
+    Mac mac = Digests.hmacSha256(secret);
+    return new Nonce(HexFormat.of().formatHex(mac.doFinal(exporter.bytes())));
   }
 }

@@ -82,7 +82,7 @@ public final class UploadEndpoint {
         .get()
         .ifKnown()
         .map(all -> all.get(volume))
-        .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
+        .filter(MountStatus::isResponsive)
         .isEmpty()) {
       throw new IOException(volume + " is not mounted or is not responding");
     }

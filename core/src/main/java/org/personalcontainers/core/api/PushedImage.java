@@ -1,6 +1,5 @@
 package org.personalcontainers.core.api;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -56,11 +55,7 @@ public record PushedImage(
             .map(list -> list.stream().map(ContentHash::value).collect(Collectors.joining()))
             .collect(Collectors.joining("\n", name + " " + architecture + "\n", ""));
     return new ImageReference(
-        REGISTRY
-            + "/"
-            + name
-            + ":"
-            + ContentHash.of(all.getBytes(StandardCharsets.UTF_8)).value().substring(0, 32));
+        REGISTRY + "/" + name + ":" + ContentHash.of(all).value().substring(0, 32));
   }
 
   private Stream<List<ContentHash>> chunkLists() {

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.BindSourcePath;
+import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StoredDefault;
 
@@ -91,15 +91,11 @@ public record UploadPiece(
 
   /** Returns the hash of the given number of bytes for {@link Mode#COMPARE}. */
   public static String hash(ReadableByteChannel file, long size) throws IOException {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      ByteBuffer buffer = ByteBuffer.allocate(128 * 1024);
-      for (long read = 0; read < size && file.read(buffer.clear()) > 0; read += buffer.limit()) {
-        digest.update(buffer.flip());
-      }
-      return Base64.getEncoder().encodeToString(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
+    MessageDigest digest = Digests.sha256();
+    ByteBuffer buffer = ByteBuffer.allocate(128 * 1024);
+    for (long read = 0; read < size && file.read(buffer.clear()) > 0; read += buffer.limit()) {
+      digest.update(buffer.flip());
     }
+    return Base64.getEncoder().encodeToString(digest.digest());
   }
 }

@@ -74,7 +74,7 @@ record AppComposeFileParser(StackName name, YamlNode document) {
   }
 
   private AppSpec.Environment environment() {
-    Set<String> settings = keys(descendant(document, "x-settings"));
+    Set<String> settings = keys(document.at("x-settings"));
     SortedMap<VariableName, String> plain = new TreeMap<>();
     SortedSet<VariableName> secrets = new TreeSet<>();
     for (String variable : keys(field("environment"))) {
@@ -103,21 +103,7 @@ record AppComposeFileParser(StackName name, YamlNode document) {
 
   /** Follows a path of keys from the app's service. */
   private Optional<YamlNode> field(String... keys) {
-    return descendant(document, "services", AppComposeFile.SERVICE)
-        .flatMap(service -> descendant(service, keys));
-  }
-
-  private static Optional<YamlNode> descendant(YamlNode root, String... keys) {
-    Optional<YamlNode> node = Optional.of(root);
-    for (String key : keys) {
-      node =
-          node.flatMap(
-              parent ->
-                  parent instanceof YamlNode.Mapping mapping
-                      ? mapping.entry(key).map(YamlNode.Entry::value)
-                      : Optional.empty());
-    }
-    return node;
+    return document.at("services", AppComposeFile.SERVICE).flatMap(service -> service.at(keys));
   }
 
   private static Set<String> keys(Optional<YamlNode> node) {

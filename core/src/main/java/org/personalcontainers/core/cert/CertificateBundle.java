@@ -1,6 +1,5 @@
 package org.personalcontainers.core.cert;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -60,11 +59,11 @@ public record CertificateBundle(
         (token, keyAuthorization) ->
             all.append(token).append('=').append(keyAuthorization).append('\n'));
     ui.ifPresent(route -> all.append(route.content().value()));
-    return ContentHash.of(all.toString().getBytes(StandardCharsets.UTF_8));
+    return ContentHash.of(all.toString());
   }
 
   private static String hash(String text) {
-    return ContentHash.of(text.getBytes(StandardCharsets.UTF_8)).value();
+    return ContentHash.of(text).value();
   }
 
   @Override

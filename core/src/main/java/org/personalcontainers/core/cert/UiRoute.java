@@ -1,6 +1,5 @@
 package org.personalcontainers.core.cert;
 
-import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.DomainName;
@@ -51,6 +50,6 @@ public record UiRoute(
   public ContentHash content() {
     String all =
         "%s %s %s %d %s%s".formatted(host, internal, managers, checkSeconds, ca, client.chain());
-    return ContentHash.of(all.getBytes(StandardCharsets.UTF_8));
+    return ContentHash.of(all);
   }
 }

@@ -125,7 +125,7 @@ final class BrickSetRules {
   }
 
   private boolean isOnline(GlusterVolume volume, BrickLocation location) {
-    return find(volume, location).filter(brick -> brick.state() == Brick.State.ONLINE).isPresent();
+    return find(volume, location).filter(Brick::isOnline).isPresent();
   }
 
   private Optional<Brick> find(GlusterVolume volume, BrickLocation location) {

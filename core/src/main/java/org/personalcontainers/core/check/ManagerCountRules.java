@@ -127,7 +127,7 @@ final class ManagerCountRules {
             member ->
                 member.hostname().equals(node)
                     && member.role() == SwarmRole.MANAGER
-                    && member.state() != SwarmNode.State.DOWN);
+                    && !member.isDown());
   }
 
   private void apply(Step step) {

@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
@@ -139,8 +140,7 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
     requireDeletion(step, volume);
     for (NodeName node : context.spec().nodes().keySet()) {
       if (context
-          .status(node)
-          .flatMap(status -> status.volumes().ifKnown())
+          .known(node, NodeStatus::volumes)
           .filter(volumes -> volumes.containsKey(volume))
           .isPresent()) {
         violations.add(PlanInvariant.BRICK_MAY_HOLD_DATA, step, node + " still has the volume");

@@ -42,7 +42,7 @@ record QuorumPreservationRules(ValidationContext context, ViolationCollector vio
    * longer votes.
    */
   private boolean isStaleMember(SwarmNode member) {
-    if (member.state() != SwarmNode.State.DOWN) {
+    if (!member.isDown()) {
       return false;
     }
     Optional<NodeStatus> status = context.status(member.hostname());

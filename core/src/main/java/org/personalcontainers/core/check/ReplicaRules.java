@@ -72,7 +72,7 @@ record ReplicaRules(ValidationContext context, ViolationCollector violations) {
   private static int remainingOnline(GlusterVolume volume, Loss loss) {
     int online = 0;
     for (Brick brick : volume.bricks()) {
-      online += brick.state() == Brick.State.ONLINE && !loss.includes(brick) ? 1 : 0;
+      online += brick.isOnline() && !loss.includes(brick) ? 1 : 0;
     }
     return online;
   }
@@ -89,8 +89,7 @@ record ReplicaRules(ValidationContext context, ViolationCollector violations) {
   }
 
   private static boolean allOthersOnline(GlusterVolume volume, Loss loss) {
-    return volume.bricks().stream()
-        .allMatch(brick -> brick.state() == Brick.State.ONLINE || loss.includes(brick));
+    return volume.bricks().stream().allMatch(brick -> brick.isOnline() || loss.includes(brick));
   }
 
   private void requireConfirmed(Step step, VolumeName volume, boolean confirmed) {

@@ -72,8 +72,7 @@ record ReplicationRules(ValidationContext context, ViolationCollector violations
         .filter(
             source ->
                 context
-                    .status(source)
-                    .flatMap(status -> status.mounts().ifKnown())
+                    .known(source, NodeStatus::mounts)
                     .map(mounts -> mounts.get(step.mountPoint()))
                     .filter(mount -> mount.source().equals(volume))
                     .isEmpty())

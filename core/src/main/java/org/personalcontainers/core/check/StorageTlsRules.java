@@ -6,6 +6,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
@@ -35,8 +36,7 @@ record StorageTlsRules(ValidationContext context, ViolationCollector violations)
 
   private boolean reports(NodeName node, String key) {
     return context
-        .status(node)
-        .flatMap(status -> status.host().ifKnown())
+        .known(node, NodeStatus::host)
         .flatMap(host -> host.storageTlsOrNone().key())
         .equals(Optional.of(key));
   }

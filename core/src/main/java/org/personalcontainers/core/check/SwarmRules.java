@@ -151,8 +151,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     requireRole(promote, member, SwarmRole.WORKER);
     boolean reportsManager =
         context
-            .status(member.hostname())
-            .flatMap(status -> status.swarm().ifKnown())
+            .known(member.hostname(), NodeStatus::swarm)
             .filter(
                 membership ->
                     membership instanceof SwarmMembership.Member(_, var role, _, _)
@@ -170,7 +169,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     for (SwarmNode node : view.nodes().values()) {
       if (node.role() == SwarmRole.MANAGER) {
         managers++;
-        ready += node.state() == SwarmNode.State.READY ? 1 : 0;
+        ready += node.isReady() ? 1 : 0;
       }
     }
     return ready > managers / 2;
@@ -184,7 +183,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
       checkRemovalByOperator(remove, member);
       return;
     }
-    if (member.state() != SwarmNode.State.DOWN) {
+    if (!member.isDown()) {
       tooEarly(remove, "its state is " + member.state());
     }
     boolean stale =
@@ -199,7 +198,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
 
   /** For a node that the operator has removed, it is enough that its tasks are stopping. */
   private void checkRemovalByOperator(SwarmStep.RemoveMember remove, SwarmNode member) {
-    if (member.state() != SwarmNode.State.DOWN && member.availability() != Availability.DRAIN) {
+    if (!member.isDown() && member.availability() != Availability.DRAIN) {
       tooEarly(remove, "it is neither down nor drained");
     }
   }

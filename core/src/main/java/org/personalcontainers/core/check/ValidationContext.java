@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Function;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -88,6 +89,11 @@ final class ValidationContext {
         : Optional.empty();
   }
 
+  /** Returns one fact about a node, or empty if the node is unreachable or the fact is unknown. */
+  <T> Optional<T> known(NodeName node, Function<NodeStatus, Fact<T>> fact) {
+    return status(node).map(fact).flatMap(Fact::ifKnown);
+  }
+
   /** Omits lost nodes, which report the swarm and the volumes from before the recovery. */
   List<NodeStatus> statuses() {
     List<NodeStatus> all = new ArrayList<>(observations.size());
@@ -150,7 +156,7 @@ final class ValidationContext {
   private static int readyNodes(SwarmStatus view) {
     int ready = 0;
     for (SwarmNode node : view.nodes().values()) {
-      ready += node.state() == SwarmNode.State.READY ? 1 : 0;
+      ready += node.isReady() ? 1 : 0;
     }
     return ready;
   }
@@ -169,7 +175,7 @@ final class ValidationContext {
    * member.
    */
   boolean isHealthy(SwarmNode member) {
-    return member.state() == SwarmNode.State.READY
+    return member.isReady()
         && observations.get(member.hostname())
             instanceof Observation.Reachable(var status, var jobs)
         && status.swarm()

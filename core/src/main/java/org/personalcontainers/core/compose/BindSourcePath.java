@@ -2,7 +2,6 @@ package org.personalcontainers.core.compose;
 
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.personalcontainers.core.spec.HostPath;
@@ -90,7 +89,7 @@ public record BindSourcePath(String value) implements StringValue<BindSourcePath
   }
 
   private static String shortHash(String text) {
-    return ContentHash.of(text.getBytes(StandardCharsets.UTF_8)).value().substring(0, 6);
+    return ContentHash.of(text).value().substring(0, 6);
   }
 
   @Override

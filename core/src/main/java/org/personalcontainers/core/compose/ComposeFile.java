@@ -60,17 +60,10 @@ public record ComposeFile(
 
   /** Returns the scalar at the path below the service's {@code deploy} key. */
   public Optional<String> deploySetting(ServiceName service, String... path) {
-    Optional<YamlNode> node = Optional.of(document);
-    for (String key :
-        Stream.concat(Stream.of("services", service.value(), "deploy"), Stream.of(path)).toList()) {
-      node =
-          node.flatMap(
-              parent ->
-                  parent instanceof YamlNode.Mapping mapping
-                      ? mapping.entry(key).map(YamlNode.Entry::value)
-                      : Optional.empty());
-    }
-    return node.map(ComposeFile::firstText);
+    return document
+        .at("services", service.value(), "deploy")
+        .flatMap(deploy -> deploy.at(path))
+        .map(ComposeFile::firstText);
   }
 
   private static boolean hasHealthcheck(YamlNode.Entry service) {

@@ -1,9 +1,10 @@
 package org.personalcontainers.core.compose;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.core.spec.InvalidValueException;
 
 /** The SHA-256 hash of a file's content, as 64 hexadecimal digits. */
@@ -17,11 +18,11 @@ public record ContentHash(String value) {
   }
 
   public static ContentHash of(byte[] content) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      return new ContentHash(HexFormat.of().formatHex(digest.digest(content)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    MessageDigest digest = Digests.sha256();
+    return new ContentHash(HexFormat.of().formatHex(digest.digest(content)));
+  }
+
+  public static ContentHash of(String text) {
+    return of(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose;
 
-import java.nio.charset.StandardCharsets;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StringValue;
 
@@ -40,7 +39,7 @@ public record ContentHashedName(String value) implements StringValue<ContentHash
     if (name.length() <= maxLength) {
       return name;
     }
-    String nameHash = ContentHash.of(name.getBytes(StandardCharsets.UTF_8)).value().substring(0, 8);
+    String nameHash = ContentHash.of(name).value().substring(0, 8);
     return name.substring(0, maxLength - nameHash.length() - 1) + "-" + nameHash;
   }
 

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose;
 
-import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.SortedCopies;
 
@@ -25,7 +24,11 @@ public record RenderedStack(
    * the file contain content hashes.
    */
   public ContentHash content() {
-    return ContentHash.of(compose.getBytes(StandardCharsets.UTF_8));
+    return ContentHash.of(compose);
+  }
+
+  public RenderedStack withCompose(String text) {
+    return new RenderedStack(text, configs, secrets);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -181,6 +180,6 @@ public record SpecStackSettings(
   public Optional<ContentHash> content() {
     return Optional.of(settings)
         .filter(map -> !map.isEmpty())
-        .map(map -> ContentHash.of(map.toString().getBytes(StandardCharsets.UTF_8)));
+        .map(map -> ContentHash.of(map.toString()));
   }
 }

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -50,7 +49,7 @@ public record SwarmConfigOrSecret(
           Base64.getEncoder().encodeToString(content), labels, templateDriver);
     }
     String text = GzipCodec.encode(content);
-    ContentHash hash = ContentHash.of(text.getBytes(StandardCharsets.UTF_8));
+    ContentHash hash = ContentHash.of(text);
     return new SwarmConfigOrSecret(
         "",
         labels,

@@ -2,10 +2,10 @@ package org.personalcontainers.core.plan;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.core.step.Step;
 
 /**
@@ -18,17 +18,9 @@ public final class ApprovalIds {
   private ApprovalIds() {}
 
   public static ApprovalId idFor(Step step, long revision) {
-    MessageDigest sha256 = sha256();
+    MessageDigest sha256 = Digests.sha256();
     sha256.update((revision + " ").getBytes(StandardCharsets.UTF_8));
     byte[] digest = sha256.digest(STEPS.write(step));
     return new ApprovalId(HexFormat.of().formatHex(digest, 0, 5));
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
   }
 }

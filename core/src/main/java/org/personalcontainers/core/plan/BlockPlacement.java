@@ -147,14 +147,14 @@ public final class BlockPlacement {
         && hasStore(node)
         && input
             .member(node)
-            .filter(member -> member.state() == SwarmNode.State.READY && constraints.allow(member))
+            .filter(member -> member.isReady() && constraints.allow(member))
             .isPresent();
   }
 
   private boolean canKeep(NodeName node, BlockVolumeGroup group) {
     boolean cannotAttach =
         !hasStore(node)
-            && input.status(node).flatMap(status -> status.mounts().ifKnown()).isPresent()
+            && input.known(node, NodeStatus::mounts).isPresent()
             && status(node)
                 .filter(blocks -> Collections.disjoint(blocks.devices().keySet(), group.volumes()))
                 .isPresent();
@@ -182,9 +182,7 @@ public final class BlockPlacement {
   }
 
   private boolean hasAvailability(NodeName node, Availability availability) {
-    return Optional.ofNullable(input.spec().nodes().get(node))
-        .filter(spec -> spec.availability() == availability)
-        .isPresent();
+    return input.spec().node(node).filter(spec -> spec.availability() == availability).isPresent();
   }
 
   /** Returns whether both the managers and the swarm have lost the node. */
@@ -201,19 +199,18 @@ public final class BlockPlacement {
             view ->
                 view.cluster().nodes().values().stream()
                     .filter(member -> member.hostname().equals(node))
-                    .allMatch(member -> member.state() == SwarmNode.State.DOWN))
+                    .allMatch(SwarmNode::isDown))
         .isPresent();
   }
 
   /** Returns whether the block store is mounted on the node and responds. */
   public boolean hasStore(NodeName node) {
     return input
-        .status(node)
-        .flatMap(status -> status.mounts().ifKnown())
+        .known(node, NodeStatus::mounts)
         .map(mounts -> mounts.get(BlockVolumeName.STORE_MOUNT))
         .filter(
             mount -> mount.source().equals(new MountStatus.Source.Volume(BlockVolumeName.STORE)))
-        .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
+        .filter(MountStatus::isResponsive)
         .isPresent();
   }
 
@@ -236,8 +233,7 @@ public final class BlockPlacement {
 
   private boolean isChanging(StackName name) {
     return input
-        .swarm()
-        .flatMap(view -> view.cluster().stacks().ifKnown())
+        .observedStacks()
         .map(
             stacks ->
                 Optional.ofNullable(stacks.get(name))

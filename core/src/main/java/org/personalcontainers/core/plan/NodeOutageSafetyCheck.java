@@ -14,7 +14,6 @@ import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
@@ -169,11 +168,10 @@ public final class NodeOutageSafetyCheck {
    * current leader has quorum without it, so demoting it is always safe.
    */
   private static boolean isStaleMember(PlanningInput input, SwarmNode manager) {
-    if (manager.state() != SwarmNode.State.DOWN) {
+    if (!manager.isDown()) {
       return false;
     }
-    Optional<SwarmMembership> reported =
-        input.status(manager.hostname()).flatMap(status -> status.swarm().ifKnown());
+    Optional<SwarmMembership> reported = input.known(manager.hostname(), NodeStatus::swarm);
     return reported.isPresent()
         && switch (reported.get()) {
           case SwarmMembership.Inactive inactive -> true;
@@ -221,7 +219,7 @@ public final class NodeOutageSafetyCheck {
    * because waiting does not help.
    */
   private static boolean isUnobserved(PlanningInput input, SwarmNode manager) {
-    return manager.state() == SwarmNode.State.READY
+    return manager.isReady()
         && input.status(manager.hostname()).isEmpty()
         && !input.spec().nodes().containsKey(manager.hostname())
         && !input.isRemoved(manager.hostname());
@@ -238,11 +236,10 @@ public final class NodeOutageSafetyCheck {
    * member of the same swarm.
    */
   private static boolean isHealthy(PlanningInput input, SwarmNode member) {
-    return member.state() == SwarmNode.State.READY
+    return member.isReady()
         && !isInSplitSwarm(input, member.hostname())
         && input
-            .status(member.hostname())
-            .flatMap(status -> status.swarm().ifKnown())
+            .known(member.hostname(), NodeStatus::swarm)
             .filter(
                 m -> m instanceof SwarmMembership.Member(var id, _, _, _) && id.equals(member.id()))
             .isPresent();
@@ -253,7 +250,7 @@ public final class NodeOutageSafetyCheck {
    * disk rollback.
    */
   private static boolean isInSplitSwarm(PlanningInput input, NodeName node) {
-    Optional<SwarmStatus> own = input.status(node).flatMap(status -> status.cluster().ifKnown());
+    Optional<SwarmStatus> own = input.known(node, NodeStatus::cluster);
     return own.isPresent()
         && input.swarm().isPresent()
         && managers(input.swarm().get()).stream()
@@ -313,7 +310,7 @@ public final class NodeOutageSafetyCheck {
   }
 
   private static boolean reportsVolumes(PlanningInput input, NodeName node) {
-    return input.status(node).flatMap(status -> status.volumes().ifKnown()).isPresent();
+    return input.known(node, NodeStatus::volumes).isPresent();
   }
 
   /**
@@ -348,7 +345,7 @@ public final class NodeOutageSafetyCheck {
     }
     long healthy =
         volume.bricks().stream()
-            .filter(brick -> !brick.host().equals(peer) && brick.state() == Brick.State.ONLINE)
+            .filter(brick -> !brick.host().equals(peer) && brick.isOnline())
             .count();
     if (healthy <= volume.bricks().size() / 2) {
       reasons.add(
@@ -370,7 +367,7 @@ public final class NodeOutageSafetyCheck {
   /** If only this peer's brick is offline, all pending heals are for that brick. */
   private static boolean isOnlyOfflineBrick(GlusterVolume volume, PeerId peer) {
     return volume.bricks().stream()
-        .allMatch(brick -> (brick.state() == Brick.State.ONLINE) != brick.host().equals(peer));
+        .allMatch(brick -> (brick.isOnline()) != brick.host().equals(peer));
   }
 
   private static void checkHeals(GlusterVolume volume, List<String> reasons) {

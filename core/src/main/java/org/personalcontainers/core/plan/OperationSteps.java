@@ -83,6 +83,10 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
     builder.addWaiting(subject(operation), reason);
   }
 
+  public void waitFor(String prerequisite) {
+    waitFor(new Reason.Prerequisite(prerequisite));
+  }
+
   /** Reports the current phase. The total is 0 if it is unknown. */
   public void progress(String phase, long done, long total) {
     waitFor(new Reason.InProgress(operation.id(), phase, done, total));

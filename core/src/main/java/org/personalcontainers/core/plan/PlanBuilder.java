@@ -57,7 +57,7 @@ public final class PlanBuilder {
   public void add(PlanSubject subject, Step step) {
     Optional<Reason> blocker = blocker(step);
     if (blocker.isPresent()) {
-      waiting.add(new DeferredChange(subject, node(step), blocker.get()));
+      waiting.add(new DeferredChange(subject, step.targetNode(), blocker.get()));
     } else {
       accept(step);
     }
@@ -76,7 +76,7 @@ public final class PlanBuilder {
     switch (safety) {
       case NodeOutageSafetyCheck.Result.Safe safe -> add(subject, step);
       case NodeOutageSafetyCheck.Result.Unsafe(List<String> reasons) ->
-          waiting.add(new DeferredChange(subject, node(step), new Reason.Unsafe(reasons)));
+          waiting.add(new DeferredChange(subject, step.targetNode(), new Reason.Unsafe(reasons)));
     }
   }
 
@@ -88,6 +88,14 @@ public final class PlanBuilder {
     waiting.add(new DeferredChange(subject, Optional.empty(), reason));
   }
 
+  public void waitFor(PlanSubject subject, NodeName node, String prerequisite) {
+    addWaiting(subject, node, new Reason.Prerequisite(prerequisite));
+  }
+
+  public void waitFor(PlanSubject subject, String prerequisite) {
+    addWaiting(subject, new Reason.Prerequisite(prerequisite));
+  }
+
   /** Returns whether a disruptive step is already planned or running. */
   public boolean hasDisruption() {
     return disruption.isPresent()
@@ -97,13 +105,6 @@ public final class PlanBuilder {
 
   public Plan build() {
     return new Plan(steps, waiting);
-  }
-
-  private static Optional<NodeName> node(Step step) {
-    return switch (step.target()) {
-      case StepTarget.OnNode(NodeName name) -> Optional.of(name);
-      case StepTarget.OnCluster cluster -> Optional.empty();
-    };
   }
 
   private Optional<Reason> blocker(Step step) {
@@ -118,7 +119,7 @@ public final class PlanBuilder {
   }
 
   private Optional<Reason> unreachable(Step step) {
-    return node(step)
+    return step.targetNode()
         .filter(name -> input.status(name).isEmpty())
         .map(name -> new Reason.Unreachable(name + " did not respond"));
   }

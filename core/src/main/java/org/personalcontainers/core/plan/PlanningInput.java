@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -32,6 +33,7 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
@@ -175,9 +177,7 @@ public final class PlanningInput {
   }
 
   private static long readyNodes(SwarmView view) {
-    return view.cluster().nodes().values().stream()
-        .filter(node -> node.state() == SwarmNode.State.READY)
-        .count();
+    return view.cluster().nodes().values().stream().filter(SwarmNode::isReady).count();
   }
 
   /** The status of the cluster's swarm, and the swarm manager that reported it. */
@@ -219,11 +219,14 @@ public final class PlanningInput {
     return Optional.ofNullable(statuses.get(node));
   }
 
+  /** Returns one fact about a node, or empty if the node is unreachable or the fact is unknown. */
+  public <T> Optional<T> known(NodeName node, Function<NodeStatus, Fact<T>> fact) {
+    return status(node).map(fact).flatMap(Fact::ifKnown);
+  }
+
   /** Returns the node's TLS configuration for Gluster, if it is known. */
   public Optional<StorageTlsStatus> storageTls(NodeName node) {
-    return status(node)
-        .flatMap(status -> status.host().ifKnown())
-        .map(HostStatus::storageTlsOrNone);
+    return known(node, NodeStatus::host).map(HostStatus::storageTlsOrNone);
   }
 
   /** Returns whether the spec or a maintenance operation wants the node to be empty. */
@@ -247,7 +250,7 @@ public final class PlanningInput {
 
   /** Returns empty if keepalived is not configured on the node, or if that is unknown. */
   public Optional<HostStatus.Vip> vip(NodeName node) {
-    return status(node).flatMap(status -> status.host().ifKnown()).flatMap(HostStatus::vip);
+    return known(node, NodeStatus::host).flatMap(HostStatus::vip);
   }
 
   /** Returns the reachable nodes that have the floating address of the spec. */
@@ -273,6 +276,16 @@ public final class PlanningInput {
 
   public Optional<SwarmView> swarm() {
     return swarm;
+  }
+
+  /** Returns the stacks that run in the swarm, or empty if they are unknown. */
+  public Optional<SortedMap<StackName, StackStatus>> observedStacks() {
+    return swarm.flatMap(view -> view.cluster().stacks().ifKnown());
+  }
+
+  /** Returns empty if the stack is not deployed, or if the stacks are unknown. */
+  public Optional<StackStatus> observedStack(StackName name) {
+    return observedStacks().map(all -> all.get(name));
   }
 
   /** Returns the swarm status that the node reports, if its report is trusted. */
@@ -308,8 +321,7 @@ public final class PlanningInput {
   private boolean hasMoved(SwarmNode member) {
     return member.role() == SwarmRole.MANAGER
         && spec.nodes().containsKey(member.hostname())
-        && status(member.hostname())
-            .flatMap(status -> status.machine().ifKnown())
+        && known(member.hostname(), NodeStatus::machine)
             .map(MachineStatus::addresses)
             .map(addresses -> !addresses.containsKey(member.address()))
             .orElseGet(() -> isBlockedEverywhere(member.address()));
@@ -424,8 +436,7 @@ public final class PlanningInput {
   public Optional<SwarmNode> member(NodeName node) {
     return swarm.flatMap(
         view ->
-            status(node)
-                .flatMap(status -> status.swarm().ifKnown())
+            known(node, NodeStatus::swarm)
                 .filter(SwarmMembership.Member.class::isInstance)
                 .map(SwarmMembership.Member.class::cast)
                 .flatMap(member -> view.cluster().node(member.id()))

@@ -52,6 +52,10 @@ public record ClusterSpec(
         .toBuilder();
   }
 
+  public Optional<NodeSpec> node(NodeName name) {
+    return Optional.ofNullable(nodes.get(name));
+  }
+
   public ClusterSpec withNodes(SortedMap<NodeName, NodeSpec> value) {
     return toBuilder().nodes(value).build();
   }
@@ -100,40 +104,24 @@ public record ClusterSpec(
   }
 
   public Builder toBuilder() {
-    return new Builder(this);
+    return new Builder();
   }
 
   /** Builds a modified copy. */
-  public static final class Builder {
-    private final ClusterName cluster;
-    private final Optional<SortedMap<SettingName, String>> variables;
-    private SortedMap<NodeName, NodeSpec> nodes;
-    private ManagerSelection managers;
-    private SortedMap<NetworkName, NetworkSpec> networks;
-    private FirewallMode firewall;
-    private StorageSpec storage;
-    private FailoverSpec failover;
-    private IngressSpec ingress;
-    private Optional<AlertsSpec> alerts;
-    private Optional<BackupSpec> backup;
-    private Optional<MaintenanceSpec> maintenance;
-    private SortedMap<StackName, StackSpec> stacks;
+  public final class Builder {
+    private SortedMap<NodeName, NodeSpec> nodes = ClusterSpec.this.nodes;
+    private ManagerSelection managers = ClusterSpec.this.managers;
+    private SortedMap<NetworkName, NetworkSpec> networks = ClusterSpec.this.networks;
+    private FirewallMode firewall = ClusterSpec.this.firewall;
+    private StorageSpec storage = ClusterSpec.this.storage;
+    private FailoverSpec failover = ClusterSpec.this.failover;
+    private IngressSpec ingress = ClusterSpec.this.ingress;
+    private Optional<AlertsSpec> alerts = ClusterSpec.this.alerts;
+    private Optional<BackupSpec> backup = ClusterSpec.this.backup;
+    private Optional<MaintenanceSpec> maintenance = ClusterSpec.this.maintenance;
+    private SortedMap<StackName, StackSpec> stacks = ClusterSpec.this.stacks;
 
-    private Builder(ClusterSpec from) {
-      cluster = from.cluster;
-      variables = from.variables;
-      nodes = from.nodes;
-      managers = from.managers;
-      networks = from.networks;
-      firewall = from.firewall;
-      storage = from.storage;
-      failover = from.failover;
-      ingress = from.ingress;
-      alerts = from.alerts;
-      backup = from.backup;
-      maintenance = from.maintenance;
-      stacks = from.stacks;
-    }
+    private Builder() {}
 
     public Builder nodes(SortedMap<NodeName, NodeSpec> value) {
       nodes = value;

@@ -127,36 +127,24 @@ public record IngressSpec(
   }
 
   public Builder toBuilder() {
-    return new Builder(this);
+    return new Builder();
   }
 
   /** Builds a modified copy. */
-  public static final class Builder {
-    private Optional<DomainName> domain;
-    private Optional<EmailAddress> email;
-    private NodeSelection nodes;
-    private Acme acme;
-    private Challenge challenge;
-    private Optional<CaCertificate> ca;
-    private Optional<DnsSpec> dns;
-    private Optional<InternalIngress> internal;
-    private Ui ui;
-    private Optional<IpAddress> vip;
-    private Optional<DynamicDnsSpec> dynamicDns;
+  public final class Builder {
+    private Optional<DomainName> domain = IngressSpec.this.domain;
+    private Optional<EmailAddress> email = IngressSpec.this.email;
+    private NodeSelection nodes = IngressSpec.this.nodes;
+    private Acme acme = IngressSpec.this.acme;
+    private Challenge challenge = IngressSpec.this.challenge;
+    private Optional<CaCertificate> ca = IngressSpec.this.ca;
+    private Optional<DnsSpec> dns = IngressSpec.this.dns;
+    private Optional<InternalIngress> internal = IngressSpec.this.internal;
+    private Ui ui = IngressSpec.this.ui;
+    private Optional<IpAddress> vip = IngressSpec.this.vip;
+    private Optional<DynamicDnsSpec> dynamicDns = IngressSpec.this.dynamicDns;
 
-    private Builder(IngressSpec from) {
-      domain = from.domain;
-      email = from.email;
-      nodes = from.nodes;
-      acme = from.acme;
-      challenge = from.challenge;
-      ca = from.ca;
-      dns = from.dns;
-      internal = from.internal;
-      ui = from.ui;
-      vip = from.vip;
-      dynamicDns = from.dynamicDns;
-    }
+    private Builder() {}
 
     public Builder domain(Optional<DomainName> value) {
       domain = value;

@@ -3,7 +3,6 @@ package org.personalcontainers.core.spec;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -115,15 +114,11 @@ public final class JoinKey {
 
   /** Returns an ID that is safe to display. The secret cannot be derived from it. */
   public JoinKeyId id() {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256")
-              .digest(
-                  ("personal-containers key id\n" + reveal()).getBytes(StandardCharsets.US_ASCII));
-      return new JoinKeyId(HexFormat.of().formatHex(hash, 0, 8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    byte[] hash =
+        Digests.sha256()
+            .digest(
+                ("personal-containers key id\n" + reveal()).getBytes(StandardCharsets.US_ASCII));
+    return new JoinKeyId(HexFormat.of().formatHex(hash, 0, 8));
   }
 
   @Override

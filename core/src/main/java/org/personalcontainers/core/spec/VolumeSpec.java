@@ -49,28 +49,18 @@ public record VolumeSpec(
   }
 
   public Builder toBuilder() {
-    return new Builder(this);
+    return new Builder();
   }
 
   /** Builds a modified copy. */
-  public static final class Builder {
-    private final VolumeName name;
-    private final HostPath mount;
-    private int replicas;
-    private HostPath bricks;
-    private Layout tree;
-    private Optional<NodeName> arbiter;
-    private List<NodeName> nodes;
+  public final class Builder {
+    private int replicas = VolumeSpec.this.replicas;
+    private HostPath bricks = VolumeSpec.this.bricks;
+    private Layout tree = VolumeSpec.this.tree;
+    private Optional<NodeName> arbiter = VolumeSpec.this.arbiter;
+    private List<NodeName> nodes = VolumeSpec.this.nodes;
 
-    private Builder(VolumeSpec from) {
-      name = from.name;
-      mount = from.mount;
-      replicas = from.replicas;
-      bricks = from.bricks;
-      tree = from.tree;
-      arbiter = from.arbiter;
-      nodes = from.nodes;
-    }
+    private Builder() {}
 
     public Builder replicas(int value) {
       replicas = value;

@@ -11,4 +11,8 @@ public record Brick(PeerId host, HostPath path, State state) {
     /** The glusterd on the brick's node is unreachable. */
     UNKNOWN
   }
+
+  public boolean isOnline() {
+    return state == State.ONLINE;
+  }
 }

@@ -59,32 +59,20 @@ public record GlusterVolume(
   }
 
   public Builder toBuilder() {
-    return new Builder(this);
+    return new Builder();
   }
 
   /** Builds a modified copy. */
-  public static final class Builder {
-    private final VolumeName name;
-    private final VolumeId id;
-    private State state;
-    private int replicas;
-    private int arbiters;
-    private List<Brick> bricks;
-    private SortedMap<String, String> options;
-    private Fact<Integer> pendingHeals;
-    private Optional<SortedSet<PeerId>> selfHealOffline;
+  public final class Builder {
+    private State state = GlusterVolume.this.state;
+    private int replicas = GlusterVolume.this.replicas;
+    private int arbiters = GlusterVolume.this.arbiters;
+    private List<Brick> bricks = GlusterVolume.this.bricks;
+    private SortedMap<String, String> options = GlusterVolume.this.options;
+    private Fact<Integer> pendingHeals = GlusterVolume.this.pendingHeals;
+    private Optional<SortedSet<PeerId>> selfHealOffline = GlusterVolume.this.selfHealOffline;
 
-    private Builder(GlusterVolume from) {
-      name = from.name;
-      id = from.id;
-      state = from.state;
-      replicas = from.replicas;
-      arbiters = from.arbiters;
-      bricks = from.bricks;
-      options = from.options;
-      pendingHeals = from.pendingHeals;
-      selfHealOffline = from.selfHealOffline;
-    }
+    private Builder() {}
 
     public Builder state(State value) {
       state = value;

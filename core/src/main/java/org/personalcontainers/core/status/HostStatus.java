@@ -91,34 +91,23 @@ public record HostStatus(
   }
 
   public Builder toBuilder() {
-    return new Builder(this);
+    return new Builder();
   }
 
   /** Builds a modified copy. */
-  public static final class Builder {
-    private SortedMap<NodeName, IpAddress> hosts;
-    private Optional<SortedSet<IpAddress>> firewall;
-    private GlusterdUnit glusterd;
-    private Optional<GroupId> dockerGid;
-    private Fact<SortedSet<HostPath>> unmounted;
-    private Optional<ContentHash> certificates;
-    private Optional<InternalIngressStatus> internalIngress;
-    private Optional<SortedSet<Subnet>> macvlanRoutes;
-    private StorageTlsStatus storageTls;
-    private Optional<Vip> vip;
+  public final class Builder {
+    private SortedMap<NodeName, IpAddress> hosts = HostStatus.this.hosts;
+    private Optional<SortedSet<IpAddress>> firewall = HostStatus.this.firewall;
+    private GlusterdUnit glusterd = HostStatus.this.glusterd;
+    private Optional<GroupId> dockerGid = HostStatus.this.dockerGid;
+    private Fact<SortedSet<HostPath>> unmounted = HostStatus.this.unmounted;
+    private Optional<ContentHash> certificates = HostStatus.this.certificates;
+    private Optional<InternalIngressStatus> internalIngress = HostStatus.this.internalIngress;
+    private Optional<SortedSet<Subnet>> macvlanRoutes = HostStatus.this.macvlanRoutes;
+    private StorageTlsStatus storageTls = HostStatus.this.storageTlsOrNone();
+    private Optional<Vip> vip = HostStatus.this.vip;
 
-    private Builder(HostStatus from) {
-      hosts = from.hosts;
-      firewall = from.firewall;
-      glusterd = from.glusterd;
-      dockerGid = from.dockerGid;
-      unmounted = from.unmounted;
-      certificates = from.certificates;
-      internalIngress = from.internalIngress;
-      macvlanRoutes = from.macvlanRoutes;
-      storageTls = from.storageTlsOrNone();
-      vip = from.vip;
-    }
+    private Builder() {}
 
     public Builder hosts(SortedMap<NodeName, IpAddress> value) {
       hosts = value;

@@ -57,4 +57,8 @@ public record MountStatus(Source source, Health health, Tree tree, Optional<Adop
     COMPLETE,
     INCOMPLETE
   }
+
+  public boolean isResponsive() {
+    return health == Health.RESPONSIVE;
+  }
 }

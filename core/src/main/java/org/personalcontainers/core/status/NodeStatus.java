@@ -114,44 +114,27 @@ public record NodeStatus(
   }
 
   public Builder toBuilder() {
-    return new Builder(this);
+    return new Builder();
   }
 
   /** Builds a modified copy. */
-  public static final class Builder {
-    private final NodeName node;
-    private Fact<HostStatus> host;
-    private Fact<MachineStatus> machine;
-    private Fact<SwarmMembership> swarm;
-    private Fact<SwarmStatus> cluster;
-    private Fact<SortedMap<NetworkName, MacvlanNodeConfig>> networks;
-    private Fact<GlusterPool> pool;
-    private Fact<SortedMap<VolumeName, GlusterVolume>> volumes;
-    private Fact<SortedMap<VolumeName, BrickRootContent>> bricks;
-    private Fact<SortedMap<HostPath, MountStatus>> mounts;
-    private Optional<String> engineVersion;
-    private Optional<List<String>> unhealthyContainers;
-    private Optional<List<JobReport>> backgroundJobs;
-    private Optional<Boolean> timedOut;
-    private Optional<BlockStatus> blocks;
+  public final class Builder {
+    private Fact<HostStatus> host = NodeStatus.this.host;
+    private Fact<MachineStatus> machine = NodeStatus.this.machine;
+    private Fact<SwarmMembership> swarm = NodeStatus.this.swarm;
+    private Fact<SwarmStatus> cluster = NodeStatus.this.cluster;
+    private Fact<SortedMap<NetworkName, MacvlanNodeConfig>> networks = NodeStatus.this.networks;
+    private Fact<GlusterPool> pool = NodeStatus.this.pool;
+    private Fact<SortedMap<VolumeName, GlusterVolume>> volumes = NodeStatus.this.volumes;
+    private Fact<SortedMap<VolumeName, BrickRootContent>> bricks = NodeStatus.this.bricks;
+    private Fact<SortedMap<HostPath, MountStatus>> mounts = NodeStatus.this.mounts;
+    private Optional<String> engineVersion = NodeStatus.this.engineVersion;
+    private Optional<List<String>> unhealthyContainers = NodeStatus.this.unhealthyContainers;
+    private Optional<List<JobReport>> backgroundJobs = NodeStatus.this.backgroundJobs;
+    private Optional<Boolean> timedOut = NodeStatus.this.timedOut;
+    private Optional<BlockStatus> blocks = NodeStatus.this.blocks;
 
-    private Builder(NodeStatus from) {
-      node = from.node;
-      host = from.host;
-      machine = from.machine;
-      swarm = from.swarm;
-      cluster = from.cluster;
-      networks = from.networks;
-      pool = from.pool;
-      volumes = from.volumes;
-      bricks = from.bricks;
-      mounts = from.mounts;
-      engineVersion = from.engineVersion;
-      unhealthyContainers = from.unhealthyContainers;
-      backgroundJobs = from.backgroundJobs;
-      timedOut = from.timedOut;
-      blocks = from.blocks;
-    }
+    private Builder() {}
 
     public Builder host(Fact<HostStatus> value) {
       host = value;

@@ -134,42 +134,26 @@ public record ServiceStatus(
   }
 
   public Builder toBuilder() {
-    return new Builder(this);
+    return new Builder();
   }
 
   /** Builds a modified copy. */
-  public static final class Builder {
-    private String image;
-    private Optional<String> digest;
-    private Optional<ContentHash> content;
-    private int desired;
-    private int running;
-    private Rollout rollout;
-    private Optional<TaskError> error;
-    private long version;
-    private Optional<Integer> replicas;
-    private Optional<Instant> updateStart;
-    private Optional<Exit> lastExit;
-    private Optional<List<HostPath>> pinnedTo;
-    private final Optional<SortedSet<String>> ingressNames;
-    private Optional<Placement> placement;
+  public final class Builder {
+    private String image = ServiceStatus.this.image;
+    private Optional<String> digest = ServiceStatus.this.digest;
+    private Optional<ContentHash> content = ServiceStatus.this.content;
+    private int desired = ServiceStatus.this.desired;
+    private int running = ServiceStatus.this.running;
+    private Rollout rollout = ServiceStatus.this.rollout;
+    private Optional<TaskError> error = ServiceStatus.this.error;
+    private long version = ServiceStatus.this.version;
+    private Optional<Integer> replicas = ServiceStatus.this.replicas;
+    private Optional<Instant> updateStart = ServiceStatus.this.updateStart;
+    private Optional<Exit> lastExit = ServiceStatus.this.lastExit;
+    private Optional<List<HostPath>> pinnedTo = ServiceStatus.this.pinnedTo;
+    private Optional<Placement> placement = ServiceStatus.this.placement;
 
-    private Builder(ServiceStatus from) {
-      image = from.image;
-      digest = from.digest;
-      content = from.content;
-      desired = from.desired;
-      running = from.running;
-      rollout = from.rollout;
-      error = from.error;
-      version = from.version;
-      replicas = from.replicas;
-      updateStart = from.updateStart;
-      lastExit = from.lastExit;
-      pinnedTo = from.pinnedTo;
-      ingressNames = from.ingressNames;
-      placement = from.placement;
-    }
+    private Builder() {}
 
     public Builder image(String value) {
       image = value;

@@ -64,6 +64,14 @@ public record SwarmNode(
         id, hostname, address, role, availability, newLabels, state, version + 1, createdAt);
   }
 
+  public boolean isReady() {
+    return state == State.READY;
+  }
+
+  public boolean isDown() {
+    return state == State.DOWN;
+  }
+
   /**
    * Creates a node that was admitted but has not yet reported its host name and address. Its ID
    * serves as its name.

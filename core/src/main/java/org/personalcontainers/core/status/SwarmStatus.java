@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -71,6 +73,17 @@ public record SwarmStatus(
 
   public SwarmStatus withStack(StackName name, StackStatus stack) {
     return withStacks(stacks.map(known -> SortedCopies.with(known, name, stack)));
+  }
+
+  public SwarmStatus withService(
+      StackName stack, ServiceName service, UnaryOperator<ServiceStatus> change) {
+    Optional<StackStatus> found = stacks.ifKnown().map(all -> all.get(stack));
+    if (found.isEmpty()) {
+      return this;
+    }
+    var services = new TreeMap<>(found.get().services());
+    services.computeIfPresent(service, (_, old) -> change.apply(old));
+    return withStack(stack, new StackStatus(services));
   }
 
   public SwarmStatus withoutStack(StackName name) {

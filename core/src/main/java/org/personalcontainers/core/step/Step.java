@@ -1,6 +1,8 @@
 package org.personalcontainers.core.step;
 
+import java.util.Optional;
 import java.util.Set;
+import org.personalcontainers.core.spec.NodeName;
 
 /**
  * One action, described as data. A step contains all its parameters, so the executor makes no
@@ -8,6 +10,10 @@ import java.util.Set;
  */
 public sealed interface Step permits NodeStep, WriteLedger {
   StepTarget target();
+
+  default Optional<NodeName> targetNode() {
+    return target() instanceof StepTarget.OnNode(var node) ? Optional.of(node) : Optional.empty();
+  }
 
   Set<StepLock> locks();
 

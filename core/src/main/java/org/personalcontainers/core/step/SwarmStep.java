@@ -456,18 +456,8 @@ public sealed interface SwarmStep extends NodeStep {
     }
 
     private SwarmStatus moved(SwarmStatus current) {
-      return current
-          .stacks()
-          .ifKnown()
-          .map(all -> all.get(stack))
-          .map(
-              found -> {
-                SortedMap<ServiceName, ServiceStatus> services = new TreeMap<>(found.services());
-                services.computeIfPresent(
-                    service, (_, it) -> it.toBuilder().placement(Optional.empty()).build());
-                return current.withStack(stack, new StackStatus(services));
-              })
-          .orElse(current);
+      return current.withService(
+          stack, service, it -> it.toBuilder().placement(Optional.empty()).build());
     }
   }
 
@@ -490,18 +480,7 @@ public sealed interface SwarmStep extends NodeStep {
     }
 
     private SwarmStatus unpinned(SwarmStatus current) {
-      return current
-          .stacks()
-          .ifKnown()
-          .map(stacks -> stacks.get(stack))
-          .map(
-              found -> {
-                TreeMap<ServiceName, ServiceStatus> services = new TreeMap<>(found.services());
-                services.computeIfPresent(
-                    service, (_, old) -> old.toBuilder().pinnedTo(List.of()).build());
-                return current.withStack(stack, new StackStatus(services));
-              })
-          .orElse(current);
+      return current.withService(stack, service, it -> it.toBuilder().pinnedTo(List.of()).build());
     }
   }
 

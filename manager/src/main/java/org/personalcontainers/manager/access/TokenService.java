@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.access;
 
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +50,7 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
 
   /** A secret has 256 random bits, so a fast hash without a salt is enough. */
   static String hash(String secret) {
-    return ContentHash.of(secret.getBytes(StandardCharsets.UTF_8)).value();
+    return ContentHash.of(secret).value();
   }
 
   static String randomHex(int length) {

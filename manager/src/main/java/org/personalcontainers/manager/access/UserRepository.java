@@ -128,7 +128,7 @@ public final class UserRepository {
   void remove(UserName name) {
     StoredDocument document = document(name);
     List<DocumentWrite> writes = new ArrayList<>();
-    writes.add(new DocumentWrite.Delete(document.name(), document.revision()));
+    writes.add(document.deletion());
     List<KeyFingerprint> metricsKeys =
         decode(document).stream()
             .flatMap(user -> user.withoutExpired(now()).keys().stream())

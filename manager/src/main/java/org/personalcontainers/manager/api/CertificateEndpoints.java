@@ -54,7 +54,7 @@ record CertificateEndpoints(ApiContext context) {
     if (!required.contains(name)) {
       throw notRequired(name, required);
     }
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+    if (apiRequest.isDryRun()) {
       return NoBody.INSTANCE;
     }
     context.change(

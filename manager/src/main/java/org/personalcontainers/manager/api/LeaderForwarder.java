@@ -265,9 +265,6 @@ public final class LeaderForwarder implements RequestHandler {
 
   /** Returns the node's address from the spec. */
   static Optional<IpAddress> nodeAddress(ClusterAccess cluster, NodeName node) {
-    return cluster
-        .state()
-        .flatMap(state -> Optional.ofNullable(state.spec().nodes().get(node)))
-        .map(NodeSpec::address);
+    return cluster.state().flatMap(state -> state.spec().node(node)).map(NodeSpec::address);
   }
 }

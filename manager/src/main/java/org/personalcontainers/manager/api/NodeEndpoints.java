@@ -243,7 +243,7 @@ record NodeEndpoints(
   }
 
   private NodeSpec requireNode(ClusterState state, NodeName name) {
-    return Optional.ofNullable(state.spec().nodes().get(name)).orElseThrow(() -> notFound(name));
+    return state.spec().node(name).orElseThrow(() -> notFound(name));
   }
 
   private ApplySpecResult change(

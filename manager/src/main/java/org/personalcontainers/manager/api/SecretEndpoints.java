@@ -99,7 +99,7 @@ record SecretEndpoints(ApiContext context) {
   private NoBody remove(ApiRequest apiRequest) throws InterruptedException {
     SecretName name = apiRequest.path(ApiParameters.SECRET);
     new SecretUpdater(context, name).remove(apiRequest);
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.APPLY) {
+    if (!apiRequest.isDryRun()) {
       recordEvent(apiRequest, EventType.SECRET_REMOVED, "removed secret " + name);
     }
     return NoBody.INSTANCE;

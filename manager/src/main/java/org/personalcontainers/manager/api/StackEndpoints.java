@@ -195,8 +195,7 @@ record StackEndpoints(
                 request,
                 edit,
                 setsEmail,
-                new ImageExistenceCheck(context, name, apiRequest.isSet(ApiParameters.DRY_RUN))
-                    ::validate,
+                new ImageExistenceCheck(context, name, apiRequest.isDryRun())::validate,
                 apiRequest));
     recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
     updateTracing(apiRequest);
@@ -258,7 +257,7 @@ record StackEndpoints(
 
   private void updateTracing(ApiRequest apiRequest) throws InterruptedException {
     if (apiRequest.path(ApiParameters.STACK).equals(StackCatalogue.TRACING_STACK)
-        && ApiContext.runMode(apiRequest) != ApiContext.RunMode.DRY_RUN) {
+        && !apiRequest.isDryRun()) {
       SpecStackDeployer.updateTracing(context, context.attribution(apiRequest));
     }
   }

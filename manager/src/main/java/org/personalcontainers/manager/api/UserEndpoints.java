@@ -72,18 +72,14 @@ record UserEndpoints(
         ApiRoute.of(ApiEndpoints.WHOAMI, request -> userService.identity(request.caller())));
   }
 
-  private static boolean isDryRun(ApiRequest request) {
-    return request.isSet(ApiParameters.DRY_RUN);
-  }
-
   private UserService users(ApiRequest request) {
     context.state();
-    return isDryRun(request) ? userService.dryRun() : userService;
+    return request.isDryRun() ? userService.dryRun() : userService;
   }
 
   private TokenService tokens(ApiRequest request) {
     context.state();
-    return isDryRun(request) ? tokenService.dryRun() : tokenService;
+    return request.isDryRun() ? tokenService.dryRun() : tokenService;
   }
 
   private ClusterCa requireCa() {
@@ -97,7 +93,7 @@ record UserEndpoints(
   }
 
   private void recordEvent(ApiRequest request, EventType type, UserName user, String action) {
-    if (!isDryRun(request)) {
+    if (!request.isDryRun()) {
       context.recordEvent(request, type, EventSubject.Kind.USER.named(user), action);
     }
   }
@@ -130,7 +126,7 @@ record UserEndpoints(
 
   private static Enrollment.Created withoutDryRunCode(
       ApiRequest request, Enrollment.Created created) {
-    return isDryRun(request)
+    return request.isDryRun()
         ? new Enrollment.Created(created.name(), "", created.ttlSeconds())
         : created;
   }
@@ -236,7 +232,7 @@ record UserEndpoints(
     TokenService.Issued issued = tokens(request).create(request.caller(), body);
     TokenList.Token token = issued.token();
     recordEvent(request, EventType.TOKEN_CREATED, token.user(), "created " + describe(token));
-    return new TokenList.Created(token, isDryRun(request) ? "" : issued.secret(), caPem);
+    return new TokenList.Created(token, request.isDryRun() ? "" : issued.secret(), caPem);
   }
 
   private NoBody removeToken(ApiRequest request) {
@@ -294,7 +290,7 @@ record UserEndpoints(
     return new BrowserLogin.Link(
         link.user(),
         link.role(),
-        isDryRun(request) ? "" : link.code(),
+        request.isDryRun() ? "" : link.code(),
         link.expiresAt(),
         caPem,
         context.state().spec().ingress().uiUrl());

@@ -73,7 +73,7 @@ final class CloneDetector {
     return store.members().size() > 1
         ? Optional.empty()
         : ClusterStateDocument.of(store)
-            .flatMap(state -> Optional.ofNullable(state.spec().nodes().get(identity.node())))
+            .flatMap(state -> state.spec().node(identity.node()))
             .filter(node -> !isLocal(InetAddress.ofLiteral(node.address().value())));
   }
 

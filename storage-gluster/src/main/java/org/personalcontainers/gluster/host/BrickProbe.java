@@ -71,7 +71,7 @@ final class BrickProbe {
     Optional<List<String>> entries = rootEntries(nanos);
     HealBacklog backlog = backlog(volume, nanos);
     // Gluster creates the root handle when the brick starts.
-    String required = brick.state() == Brick.State.ONLINE ? ROOT_HANDLE : METADATA;
+    String required = brick.isOnline() ? ROOT_HANDLE : METADATA;
     return new BrickHealth(
         volume.name(),
         brick.path(),
@@ -130,8 +130,7 @@ final class BrickProbe {
       observe.run();
     }
     boolean canHeal =
-        !volume.hasSelfHealOffline()
-            && volume.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE);
+        !volume.hasSelfHealOffline() && volume.bricks().stream().allMatch(Brick::isOnline);
     boolean progressed =
         !gone.isEmpty() || size < indexSize || heals.activity(volume.name()).healing();
     if (indexSize == 0 || !canHeal || progressed) {

@@ -99,7 +99,7 @@ final class LocalBrickStarter {
     Optional<PeerId> self = inspector.pool().ifKnown().map(GlusterPool::self);
     return inspector.volumes().ifKnown().map(volumes -> volumes.get(volume)).stream()
         .flatMap(observed -> observed.bricks().stream())
-        .filter(brick -> brick.state() == Brick.State.ONLINE)
+        .filter(Brick::isOnline)
         .anyMatch(brick -> self.equals(Optional.of(brick.host())));
   }
 }

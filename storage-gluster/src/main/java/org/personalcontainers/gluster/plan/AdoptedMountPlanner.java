@@ -10,6 +10,7 @@ import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.StorageStep;
 
 /** Takes over the mounts of a volume that were made by hand. */
@@ -19,13 +20,12 @@ record AdoptedMountPlanner(VolumeContext context, PlanBuilder builder) {
     for (NodeName node : context.input().spec().nodes().keySet()) {
       context
           .input()
-          .status(node)
-          .flatMap(status -> status.mounts().ifKnown())
+          .known(node, NodeStatus::mounts)
           .map(mounts -> mounts.get(volume.mount()))
           .filter(
               mount ->
                   mount.source().equals(new MountStatus.Source.Volume(volume.name()))
-                      && mount.health() == MountStatus.Health.RESPONSIVE)
+                      && mount.isResponsive())
           .flatMap(MountStatus::adoption)
           .ifPresent(
               adoption -> {
@@ -68,8 +68,7 @@ record AdoptedMountPlanner(VolumeContext context, PlanBuilder builder) {
                         .filter(
                             volume ->
                                 volume.pendingHeals().equals(Fact.known(0))
-                                    && volume.bricks().stream()
-                                        .allMatch(brick -> brick.state() == Brick.State.ONLINE))
+                                    && volume.bricks().stream().allMatch(Brick::isOnline))
                         .isPresent());
   }
 }

@@ -309,9 +309,9 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     if (remaining.stream().noneMatch(bricks.changes()::isTrusted)) {
       steps.waitFor(new Reason.Unsafe(List.of("no verified brick would remain")));
     } else if (!remaining.stream().allMatch(brick -> bricks.isOnline(report, brick))) {
-      steps.waitFor(new Reason.Prerequisite(executor + " to report the other bricks online"));
+      steps.waitFor(executor + " to report the other bricks online");
     } else if (online && !bricks.allConfirm(BrickChangePlanner::isHealed)) {
-      steps.waitFor(new Reason.Prerequisite("pending heals to finish"));
+      steps.waitFor("pending heals to finish");
     } else {
       boolean lossless = keepsCopies && (online || removed.stream().allMatch(context()::isBlank));
       steps.add(
@@ -333,7 +333,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
         && (!bricks.allConfirm(bricks::isRecorded) || pool.volume(executor, volume()).isEmpty())) {
       blocker = Optional.of("all Gluster nodes to report the same bricks");
     }
-    blocker.ifPresent(description -> steps.waitFor(new Reason.Prerequisite(description)));
+    blocker.ifPresent(description -> steps.waitFor(description));
     return blocker.isEmpty();
   }
 
@@ -347,10 +347,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     down.ifPresent(
         brick ->
             steps.waitFor(
-                new Reason.Prerequisite(
-                    "brick "
-                        + BrickSet.describe(List.of(brick))
-                        + " to be online, or to be replaced")));
+                "brick " + BrickSet.describe(List.of(brick)) + " to be online, or to be replaced"));
     return down.isEmpty();
   }
 

@@ -155,9 +155,8 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
       } else if (!input.ledger().blocks().heldBy(old).isEmpty()) {
         steps.progress("moving the block volumes off " + old, 0, 0);
         steps.waitFor(
-            new Reason.Prerequisite(
-                "another node to take %s; if their services can run only on %s, change or stop their stacks"
-                    .formatted(input.ledger().blocks().heldBy(old), old)));
+            "another node to take %s; if their services can run only on %s, change or stop their stacks"
+                .formatted(input.ledger().blocks().heldBy(old), old));
       } else if (pool.isListed(old)) {
         steps.progress("removing " + old + " from the Gluster pool", 0, 0);
       } else if (hasNoClients(steps, old)) {
@@ -246,9 +245,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
                 pool.commandBlocker()
                     .or(() -> pool.missingQuorum(executor))
                     .ifPresentOrElse(
-                        blocker ->
-                            builder.addWaiting(
-                                PeeringPlanner.SUBJECT, new Reason.Prerequisite(blocker)),
+                        blocker -> builder.waitFor(PeeringPlanner.SUBJECT, blocker),
                         () ->
                             builder.add(
                                 PeeringPlanner.SUBJECT,

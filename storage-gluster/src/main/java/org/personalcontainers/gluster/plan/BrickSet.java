@@ -118,7 +118,7 @@ record BrickSet(
 
   boolean isOnline(GlusterVolume report, BrickLocation location) {
     return report.bricks().stream()
-        .anyMatch(brick -> context.isAt(brick, location) && brick.state() == Brick.State.ONLINE);
+        .anyMatch(brick -> context.isAt(brick, location) && brick.isOnline());
   }
 
   /** Returns whether the report lists exactly the recorded bricks. */

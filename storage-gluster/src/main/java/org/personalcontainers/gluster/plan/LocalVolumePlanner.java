@@ -14,7 +14,6 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
@@ -131,8 +130,7 @@ public final class LocalVolumePlanner implements ResourcePlanner {
                 node,
                 new Reason.Unknown(
                     "cannot inspect the location of the volume's directory: " + reason));
-        case DirectoryState.DiskMissing(HostPath disk) ->
-            builder.addWaiting(context.subject(), node, VolumeContext.diskNotMounted(node, disk));
+        case DirectoryState.DiskMissing(HostPath disk) -> context.waitForDisk(builder, node, disk);
         case DirectoryState.Absent _,
             DirectoryState.Ready _,
             DirectoryState.InUse _,
@@ -145,12 +143,12 @@ public final class LocalVolumePlanner implements ResourcePlanner {
 
     private void createPending(NodeName node, BrickLocation location) {
       switch (context.directoryAt(location)) {
-        case DirectoryState.Absent absent -> createDirectory(location);
+        case DirectoryState.Absent absent -> context.createBrick(builder, location);
         case DirectoryState.Ready(boolean complete) -> {
           if (complete) {
             recordCreated(node);
           } else {
-            createDirectory(location);
+            context.createBrick(builder, location);
           }
         }
         case DirectoryState.InUse inUse ->
@@ -158,8 +156,7 @@ public final class LocalVolumePlanner implements ResourcePlanner {
         case DirectoryState.Foreign foreign -> reuse(node, location);
         case DirectoryState.Unknown(String reason) ->
             builder.addWaiting(context.subject(), node, new Reason.Unknown(reason));
-        case DirectoryState.DiskMissing(HostPath disk) ->
-            builder.addWaiting(context.subject(), node, VolumeContext.diskNotMounted(node, disk));
+        case DirectoryState.DiskMissing(HostPath disk) -> context.waitForDisk(builder, node, disk);
       }
     }
 
@@ -180,12 +177,6 @@ public final class LocalVolumePlanner implements ResourcePlanner {
       }
     }
 
-    private void createDirectory(BrickLocation location) {
-      builder.add(
-          context.subject(),
-          new StorageStep.CreateBrick(location.node(), context.spec().name(), location));
-    }
-
     private static Reason occupied(BrickLocation location) {
       return new Reason.NeedsOperator(
           location.path()
@@ -201,10 +192,7 @@ public final class LocalVolumePlanner implements ResourcePlanner {
         case DirectoryState.Unknown(String reason) ->
             builder.addWaiting(context.subject(), status.node(), new Reason.Unknown(reason));
         case DirectoryState.DiskMissing(HostPath disk) ->
-            builder.addWaiting(
-                context.subject(),
-                status.node(),
-                VolumeContext.diskNotMounted(status.node(), disk));
+            context.waitForDisk(builder, status.node(), disk);
         case DirectoryState.Absent absent -> reportLost(location);
         case DirectoryState.Ready(boolean complete) -> {
           if (complete) {

@@ -108,7 +108,7 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
    */
   private static boolean isServing(
       VolumeContext context, VolumeRecord.Created created, Brick brick) {
-    return brick.state() == Brick.State.ONLINE
+    return brick.isOnline()
         && created.bricks().stream()
             .filter(location -> context.isAt(brick, location))
             .map(context::directoryAt)
@@ -148,7 +148,7 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
       case Fact.Known<SortedMap<HostPath, MountStatus>>(var mounts) -> {
         reportOtherMounts(status.node(), volume, source, mounts);
         MountStatus actual = mounts.get(volume.mount());
-        if (actual != null && actual.source().equals(source) && isResponsive(actual)) {
+        if (actual != null && actual.source().equals(source) && actual.isResponsive()) {
           yield treeState(actual, volume);
         }
         Optional<Reason> reason =
@@ -236,10 +236,6 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
                   "the mount at " + volume.mount() + " to reconnect to its bricks"));
       case RESPONSIVE, DEAD -> Optional.empty();
     };
-  }
-
-  private static boolean isResponsive(MountStatus mount) {
-    return mount.health() == MountStatus.Health.RESPONSIVE;
   }
 
   private static MountState treeState(MountStatus actual, VolumeSpec volume) {

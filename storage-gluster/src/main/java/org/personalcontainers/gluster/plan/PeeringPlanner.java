@@ -160,13 +160,12 @@ final class PeeringPlanner {
     if (coordinatorPeer != null) {
       reportBroken(node, coordinatorPeer);
     } else if (isIndirectlyConnected(node, coordinator)) {
-      builder.addWaiting(
+      builder.waitFor(
           SUBJECT,
           node,
-          new Reason.Prerequisite(
-              "the node to receive the details of Gluster peer "
-                  + coordinator
-                  + " from the other Gluster nodes"));
+          "the node to receive the details of Gluster peer "
+              + coordinator
+              + " from the other Gluster nodes");
     } else if (!observed.peers().isEmpty()) {
       rejectedPeer.planReset(SUBJECT, node, otherPool(node));
     } else {
@@ -189,17 +188,13 @@ final class PeeringPlanner {
     switch (coordinatorPeer.state()) {
       case IN_CLUSTER -> {
         if (coordinatorPeer.connection() == GlusterPeer.Connection.DISCONNECTED) {
-          builder.addWaiting(
-              SUBJECT,
-              node,
-              new Reason.Prerequisite("the node to connect to peer " + coordinatorPeer.hostname()));
+          builder.waitFor(
+              SUBJECT, node, "the node to connect to peer " + coordinatorPeer.hostname());
         }
       }
       case JOINING, HANDSHAKE_INTERRUPTED ->
-          builder.addWaiting(
-              SUBJECT, node, new Reason.Prerequisite("the peer handshake to complete"));
-      case LEAVING ->
-          builder.addWaiting(SUBJECT, node, new Reason.Prerequisite("the peer detach to complete"));
+          builder.waitFor(SUBJECT, node, "the peer handshake to complete");
+      case LEAVING -> builder.waitFor(SUBJECT, node, "the peer detach to complete");
       case REJECTED -> {} // reported by reportRejections
     }
   }
@@ -268,7 +263,7 @@ final class PeeringPlanner {
     } else if (isRejoin(recordedId, coordinator)) {
       planRejoin(node, coordinator);
     } else if (pool.commandBlocker().isPresent()) {
-      builder.addWaiting(SUBJECT, node, new Reason.Prerequisite(pool.commandBlocker().get()));
+      builder.waitFor(SUBJECT, node, pool.commandBlocker().get());
     } else if (pool.hasLostPeerList()) {
       builder.addWaiting(SUBJECT, node, poolStateLost(coordinator));
     } else {
@@ -300,7 +295,7 @@ final class PeeringPlanner {
     boolean empty = hasNoVolumes(node).orElse(false);
     Optional<String> blocker = empty ? pool.recentlyLostMember() : pool.commandBlocker();
     if (blocker.isPresent()) {
-      builder.addWaiting(SUBJECT, node, new Reason.Prerequisite(blocker.get()));
+      builder.waitFor(SUBJECT, node, blocker.get());
     } else {
       PeerId coordinatorPeer = pool.view(coordinator).orElseThrow().self();
       builder.add(SUBJECT, new StorageStep.ProbePeer(node, coordinator, coordinatorPeer));
@@ -309,9 +304,6 @@ final class PeeringPlanner {
 
   /** Returns empty if the node's volumes are unknown. */
   private Optional<Boolean> hasNoVolumes(NodeName node) {
-    return input
-        .status(node)
-        .flatMap(status -> status.volumes().ifKnown())
-        .map(volumes -> volumes.isEmpty());
+    return input.known(node, NodeStatus::volumes).map(volumes -> volumes.isEmpty());
   }
 }

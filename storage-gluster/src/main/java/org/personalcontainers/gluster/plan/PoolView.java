@@ -40,10 +40,7 @@ final class PoolView {
     this.input = input;
     this.members = members(input);
     for (NodeName member : members) {
-      input
-          .status(member)
-          .flatMap(status -> status.pool().ifKnown())
-          .ifPresent(pool -> views.put(member, pool));
+      input.known(member, NodeStatus::pool).ifPresent(pool -> views.put(member, pool));
     }
     this.coordinator = findCoordinator();
   }
@@ -80,8 +77,7 @@ final class PoolView {
     PeerId id = input.ledger().peers().get(node);
     return id != null
         && reporters.stream()
-            .flatMap(
-                member -> input.status(member).flatMap(status -> status.pool().ifKnown()).stream())
+            .flatMap(member -> input.known(member, NodeStatus::pool).stream())
             .anyMatch(pool -> pool.peers().containsKey(id));
   }
 
@@ -136,8 +132,7 @@ final class PoolView {
 
   private boolean hasVolumes(NodeName member) {
     return input
-        .status(member)
-        .flatMap(status -> status.volumes().ifKnown())
+        .known(member, NodeStatus::volumes)
         .filter(volumes -> !volumes.isEmpty())
         .isPresent();
   }
@@ -309,10 +304,7 @@ final class PoolView {
   }
 
   Optional<GlusterVolume> volume(NodeName member, VolumeName name) {
-    return input
-        .status(member)
-        .flatMap(status -> status.volumes().ifKnown())
-        .flatMap(volumes -> Optional.ofNullable(volumes.get(name)));
+    return input.known(member, NodeStatus::volumes).map(volumes -> volumes.get(name));
   }
 
   /** Returns true if every member confirms that the volume does not exist. */

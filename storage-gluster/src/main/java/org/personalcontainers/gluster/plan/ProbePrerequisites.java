@@ -47,7 +47,7 @@ record ProbePrerequisites(PlanningInput input, PoolView pool) {
   }
 
   private Optional<HostStatus> host(NodeName member) {
-    return input.status(member).flatMap(status -> status.host().ifKnown());
+    return input.known(member, NodeStatus::host);
   }
 
   /**

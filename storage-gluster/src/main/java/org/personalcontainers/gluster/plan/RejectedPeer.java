@@ -12,6 +12,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.step.StorageStep;
 
@@ -27,8 +28,7 @@ record RejectedPeer(PlanningInput input, PoolView pool, PlanBuilder builder) {
    */
   void planReset(PlanSubject subject, NodeName node, Reason fallback) {
     Optional<GlusterPool> nodeView = pool.view(node);
-    Optional<SortedMap<VolumeName, GlusterVolume>> volumes =
-        input.status(node).flatMap(status -> status.volumes().ifKnown());
+    Optional<SortedMap<VolumeName, GlusterVolume>> volumes = input.known(node, NodeStatus::volumes);
     if (nodeView.isPresent()
         && hasOnlyClusterPeers(nodeView.get())
         && volumes.filter(known -> poolHasVolumes(node, known)).isPresent()) {

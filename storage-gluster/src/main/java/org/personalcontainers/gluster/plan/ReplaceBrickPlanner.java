@@ -92,8 +92,7 @@ final class ReplaceBrickPlanner {
   }
 
   private void awaitDisk(BrickLocation newBrick, HostPath disk) {
-    builder.addWaiting(
-        context.subject(), newBrick.node(), VolumeContext.diskNotMounted(newBrick.node(), disk));
+    context.waitForDisk(builder, newBrick.node(), disk);
   }
 
   private void propose(BrickLocation lost, BrickLocation newBrick, GlusterVolume actual) {
@@ -119,12 +118,12 @@ final class ReplaceBrickPlanner {
 
   private void advance(VolumeRecord.BrickReplacement replacement, GlusterVolume actual) {
     switch (context.directoryAt(replacement.newBrick())) {
-      case DirectoryState.Absent absent -> createBrick(replacement.newBrick());
+      case DirectoryState.Absent absent -> context.createBrick(builder, replacement.newBrick());
       case DirectoryState.Ready(boolean complete) -> {
         if (complete) {
           replace(replacement, actual);
         } else {
-          createBrick(replacement.newBrick());
+          context.createBrick(builder, replacement.newBrick());
         }
       }
       case DirectoryState.InUse _, DirectoryState.Foreign _ -> retryElsewhere(replacement, actual);
@@ -148,10 +147,8 @@ final class ReplaceBrickPlanner {
         : bricks.confirmsNoChangeBy(replacement.newBrick().node())) {
       propose(replacement.oldBrick(), actual);
     } else {
-      builder.addWaiting(
-          context.subject(),
-          new Reason.Prerequisite(
-              "all Gluster nodes to confirm that no volume uses the new brick"));
+      builder.waitFor(
+          context.subject(), "all Gluster nodes to confirm that no volume uses the new brick");
     }
   }
 
@@ -162,12 +159,6 @@ final class ReplaceBrickPlanner {
 
   private boolean isDone(VolumeRecord.BrickReplacement replacement, GlusterVolume actual) {
     return actual.bricks().stream().anyMatch(brick -> context.isAt(brick, replacement.newBrick()));
-  }
-
-  private void createBrick(BrickLocation newBrick) {
-    builder.add(
-        context.subject(),
-        new StorageStep.CreateBrick(newBrick.node(), context.spec().name(), newBrick));
   }
 
   private void replace(VolumeRecord.BrickReplacement replacement, GlusterVolume actual) {
@@ -254,7 +245,7 @@ final class ReplaceBrickPlanner {
         actual.bricks().stream()
             .filter(brick -> !context.isAt(brick, replacement.oldBrick()))
             .toList();
-    long up = others.stream().filter(brick -> brick.state() == Brick.State.ONLINE).count();
+    long up = others.stream().filter(Brick::isOnline).count();
     boolean healed = actual.pendingHeals().equals(Fact.known(0));
     if (others.isEmpty()) {
       return Optional.of(new Reason.Unsafe(List.of("this is the volume's only brick")));

@@ -121,7 +121,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
     Optional<String> blocker = findBlocker(directory);
     Optional<GlusterVolume> actual = context.pool().volume(task.source(), task.name());
     if (blocker.isPresent()) {
-      steps.waitFor(new Reason.Prerequisite(blocker.get()));
+      steps.waitFor(blocker.get());
     } else if (actual
         .filter(
             volume -> !volume.bricks().stream().allMatch(brick -> context.isAt(brick, directory)))
@@ -168,9 +168,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
 
   private void index(VolumeRecord.Created created) {
     String phase = "indexing the existing files";
-    if (mount(task.source())
-        .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
-        .isEmpty()) {
+    if (mount(task.source()).filter(MountStatus::isResponsive).isEmpty()) {
       steps.progress(phase, 0, 0);
     } else {
       steps.awaitJob(
@@ -262,8 +260,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
       PlanningInput.SwarmView swarm, StackName stack, ServiceName name, ServiceStatus service) {
     if (service.rollout() == ServiceStatus.Rollout.UPDATING
         || service.rollout() == ServiceStatus.Rollout.ROLLING_BACK) {
-      steps.waitFor(
-          new Reason.Prerequisite("the update of service " + stack + "_" + name + " to finish"));
+      steps.waitFor("the update of service " + stack + "_" + name + " to finish");
     } else {
       steps.add(new SwarmStep.UnpinService(swarm.via(), swarm.cluster().id(), stack, name));
     }
@@ -312,8 +309,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
 
   private Optional<MountStatus> mount(NodeName node) {
     return input()
-        .status(node)
-        .flatMap(status -> status.mounts().ifKnown())
+        .known(node, NodeStatus::mounts)
         .map(mounts -> mounts.get(context.spec().mount()));
   }
 

@@ -20,6 +20,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
@@ -159,7 +160,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
         steps.progress("changing the options of volume " + name, 0, 0);
         pool.commandBlocker()
             .ifPresentOrElse(
-                blocker -> steps.waitFor(new Reason.Prerequisite(blocker)),
+                blocker -> steps.waitFor(blocker),
                 () ->
                     volume.ifPresent(
                         it ->
@@ -174,10 +175,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
 
   private boolean isSwitched(NodeName node, boolean enabled) {
     List<MountStatus.Source> mounted =
-        mounts(node)
-            .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
-            .map(MountStatus::source)
-            .toList();
+        mounts(node).filter(MountStatus::isResponsive).map(MountStatus::source).toList();
     return input
             .storageTls(node)
             .filter(tls -> tls.mode() == StorageTlsStatus.Mode.of(enabled))
@@ -186,7 +184,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
   }
 
   private Stream<MountStatus> mounts(NodeName node) {
-    return input.status(node).flatMap(status -> status.mounts().ifKnown()).stream()
+    return input.known(node, NodeStatus::mounts).stream()
         .flatMap(mounts -> mounts.values().stream());
   }
 

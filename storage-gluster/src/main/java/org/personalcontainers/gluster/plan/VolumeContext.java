@@ -10,6 +10,7 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
@@ -127,6 +128,14 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
             + " /etc/fstab line or mount unit");
   }
 
+  void waitForDisk(PlanBuilder builder, NodeName node, HostPath disk) {
+    builder.addWaiting(subject(), node, diskNotMounted(node, disk));
+  }
+
+  void createBrick(PlanBuilder builder, BrickLocation location) {
+    builder.add(subject(), new StorageStep.CreateBrick(location.node(), spec.name(), location));
+  }
+
   /** Returns why the node cannot create a brick there now. */
   Optional<Reason> creationBlocker(BrickLocation location) {
     return switch (directoryAt(location)) {
@@ -219,8 +228,7 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
   /** Returns true if the location has its own marker, whatever the directory contains. */
   boolean hasMarker(BrickLocation location) {
     return input
-        .status(location.node())
-        .flatMap(status -> status.bricks().ifKnown())
+        .known(location.node(), NodeStatus::bricks)
         .map(roots -> roots.get(spec.name()))
         .filter(root -> location.id().equals(root.markers().get(location.number())))
         .isPresent();
@@ -231,7 +239,7 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
     if (!spec.bricks().equals(DEFAULT_BRICK_ROOT)) {
       return Optional.empty();
     }
-    return input.status(node).flatMap(status -> status.bricks().ifKnown()).stream()
+    return input.known(node, NodeStatus::bricks).stream()
         .flatMap(roots -> Stream.ofNullable(roots.get(spec.name())))
         .flatMap(root -> root.bricks().entrySet().stream())
         .filter(brick -> !brick.getValue().isBlank())
@@ -251,8 +259,7 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
 
   private int highestOn(NodeName node) {
     return input
-        .status(node)
-        .flatMap(status -> status.bricks().ifKnown())
+        .known(node, NodeStatus::bricks)
         .map(roots -> roots.get(spec.name()))
         .map(root -> Math.max(last(root.markers()), last(root.bricks())))
         .orElse(0);

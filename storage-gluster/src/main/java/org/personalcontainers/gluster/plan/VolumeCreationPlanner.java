@@ -57,10 +57,7 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
               cannotInspect(
                   location.node(), "cannot inspect the brick directory: " + unknownState.reason()));
       case DirectoryState.DiskMissing(HostPath disk) ->
-          builder.addWaiting(
-              context.subject(),
-              location.node(),
-              VolumeContext.diskNotMounted(location.node(), disk));
+          context.waitForDisk(builder, location.node(), disk);
       case DirectoryState.Absent _,
           DirectoryState.Ready _,
           DirectoryState.InUse _,
@@ -138,9 +135,7 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
           new StorageStep.DeleteIncompleteVolume(
               blank.get().node(), context.spec().name(), actual.id(), blank.get()));
     } else {
-      builder.addWaiting(
-          context.subject(),
-          new Reason.Prerequisite("a majority of its bricks to store the volume ID"));
+      builder.waitFor(context.subject(), "a majority of its bricks to store the volume ID");
       locations.forEach(this::prepareBrick);
     }
   }
@@ -188,11 +183,10 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
       int used = unusable.stream().mapToInt(BrickLocation::number).max().orElse(0);
       recordPending(unusable.stream().map(BrickLocation::node).toList(), used);
     } else {
-      builder.addWaiting(
+      builder.waitFor(
           context.subject(),
-          new Reason.Prerequisite(
-              "all Gluster nodes to confirm that no volume uses the bricks left by a failed volume"
-                  + " creation"));
+          "all Gluster nodes to confirm that no volume uses the bricks left by a failed volume"
+              + " creation");
     }
   }
 
@@ -209,41 +203,28 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
 
   private void prepareBrick(BrickLocation location) {
     switch (context.directoryAt(location)) {
-      case DirectoryState.Absent absent -> addCreateBrick(location);
+      case DirectoryState.Absent absent -> context.createBrick(builder, location);
       case DirectoryState.Ready(boolean complete) -> {
         if (!complete) {
-          addCreateBrick(location);
+          context.createBrick(builder, location);
         }
       }
       case DirectoryState.Unknown(String reason) ->
           builder.addWaiting(
               context.subject(), location.node(), cannotInspect(location.node(), reason));
       case DirectoryState.DiskMissing(HostPath disk) ->
-          builder.addWaiting(
-              context.subject(),
-              location.node(),
-              VolumeContext.diskNotMounted(location.node(), disk));
+          context.waitForDisk(builder, location.node(), disk);
       case DirectoryState.InUse inUse -> {}
       case DirectoryState.Foreign foreign -> {}
     }
   }
 
-  private void addCreateBrick(BrickLocation location) {
-    builder.add(
-        context.subject(),
-        new StorageStep.CreateBrick(location.node(), context.spec().name(), location));
-  }
-
   private void create(List<BrickLocation> locations) {
     if (!context.pool().isFullyConnected()) {
-      builder.addWaiting(
-          context.subject(),
-          new Reason.Prerequisite("all Gluster nodes to be connected to each other"));
+      builder.waitFor(context.subject(), "all Gluster nodes to be connected to each other");
     } else if (!context.pool().isAbsentEverywhere(context.spec().name())) {
-      builder.addWaiting(
-          context.subject(),
-          new Reason.Prerequisite(
-              "all Gluster nodes to confirm that the volume does not exist yet"));
+      builder.waitFor(
+          context.subject(), "all Gluster nodes to confirm that the volume does not exist yet");
     } else {
       builder.add(
           context.subject(),

@@ -109,9 +109,7 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
                   node ->
                       !(record instanceof VolumeRecord.Local)
                           && input.ledger().peers().containsKey(node))
-              .filter(
-                  node ->
-                      input.status(node).flatMap(status -> status.volumes().ifKnown()).isEmpty())
+              .filter(node -> input.known(node, NodeStatus::volumes).isEmpty())
               .findFirst()
               .map(node -> new Reason.Unknown(node + " does not report its Gluster volumes"));
       Optional<GlusterVolume> volume = input.volume(name);
@@ -129,7 +127,7 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
           .findFirst()
           .ifPresentOrElse(
               status -> steps.add(new StorageStep.DeleteVolume(status.node(), name, volume.id())),
-              () -> steps.waitFor(new Reason.Prerequisite("all Gluster peers to be connected")));
+              () -> steps.waitFor("all Gluster peers to be connected"));
     }
 
     /** Gluster deletes a volume only while all peers are connected. */

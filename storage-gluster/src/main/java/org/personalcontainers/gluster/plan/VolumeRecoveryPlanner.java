@@ -126,8 +126,7 @@ record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
       builder.add(
           context.subject(), new WriteLedger(new LedgerEntry.BricksRemoved(actual.name(), others)));
     } else if (actual.bricks().stream()
-        .anyMatch(
-            brick -> isAmong(context, brick, sources) && brick.state() != Brick.State.ONLINE)) {
+        .anyMatch(brick -> isAmong(context, brick, sources) && !brick.isOnline())) {
       addCommand(context.subject(), new StorageStep.StartVolume(node, actual.name(), actual.id()));
     } else {
       addCommand(
@@ -169,7 +168,6 @@ record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     pool.commandBlocker()
         .or(() -> pool.missingQuorum(step.node()))
         .ifPresentOrElse(
-            blocker -> builder.addWaiting(subject, new Reason.Prerequisite(blocker)),
-            () -> builder.add(subject, step));
+            blocker -> builder.waitFor(subject, blocker), () -> builder.add(subject, step));
   }
 }

@@ -112,10 +112,7 @@ record VolumeRepairPlanner(
           builder.addWaiting(context.subject(), location.node(), new Reason.Unknown(reason));
       case DirectoryState.DiskMissing(HostPath disk) -> {
         if (location.root().equals(context.spec().brickRoot())) {
-          builder.addWaiting(
-              context.subject(),
-              location.node(),
-              VolumeContext.diskNotMounted(location.node(), disk));
+          context.waitForDisk(builder, location.node(), disk);
         }
       }
       case DirectoryState.Absent _, DirectoryState.Ready _, DirectoryState.Foreign _ ->
@@ -154,7 +151,7 @@ record VolumeRepairPlanner(
         && !context.input().ledger().adoptedBricks().isEmpty()
         && context.isGlusterdRestartPending()) {
       // An adoption restarts every glusterd, which could leave the members with different options.
-      builder.addWaiting(context.subject(), new Reason.Prerequisite("glusterd to be configured"));
+      builder.waitFor(context.subject(), "glusterd to be configured");
     } else if (!missing.isEmpty()) {
       command(coordinator -> options(coordinator, actual, missing)).ifPresent(this::addCommand);
     } else {
@@ -174,7 +171,7 @@ record VolumeRepairPlanner(
   private void addCommand(StorageStep command) {
     Optional<String> blocker = context.pool().commandBlocker();
     if (blocker.isPresent()) {
-      builder.addWaiting(context.subject(), new Reason.Prerequisite(blocker.get()));
+      builder.waitFor(context.subject(), blocker.get());
     } else {
       builder.add(context.subject(), command);
     }
@@ -199,6 +196,6 @@ record VolumeRepairPlanner(
         && pending > 0
         && created.bricks().stream()
             .allMatch(location -> context.directoryAt(location) instanceof DirectoryState.InUse)
-        && actual.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE);
+        && actual.bricks().stream().allMatch(Brick::isOnline);
   }
 }

@@ -116,7 +116,7 @@ public final class MutualTlsAcceptor implements AutoCloseable {
         PendingHandshakes.refuse(client, RefusalLog.Reason.TIMEOUT, "the TLS handshake timed out");
       } else if (e instanceof SocketException || closed) {
         // The connection was evicted or reset.
-        PendingHandshakes.close(client);
+        Sockets.closeQuietly(client);
       } else {
         PendingHandshakes.refuse(
             client, RefusalLog.Reason.TLS_HANDSHAKE, String.valueOf(e.getMessage()));

@@ -1,6 +1,5 @@
 package org.personalcontainers.transport.acceptor;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -73,7 +72,7 @@ final class PendingHandshakes {
   }
 
   synchronized void closeAll() {
-    pending.keySet().forEach(PendingHandshakes::close);
+    pending.keySet().forEach(Sockets::closeQuietly);
     pending.clear();
   }
 
@@ -82,15 +81,7 @@ final class PendingHandshakes {
         reason,
         client.getInetAddress().getHostAddress(),
         "port " + client.getLocalPort() + ": " + detail);
-    close(client);
-  }
-
-  static void close(Socket client) {
-    try {
-      client.close();
-    } catch (IOException e) {
-      // The socket is no longer needed.
-    }
+    Sockets.closeQuietly(client);
   }
 
   /**

@@ -1,7 +1,6 @@
 package org.personalcontainers.transport.acceptor;
 
 import java.io.Closeable;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -50,11 +49,7 @@ public final class SocketDeadline implements AutoCloseable {
 
   private void expire() {
     if (state.compareAndSet(State.RUNNING, State.EXPIRED)) {
-      try {
-        connection.close();
-      } catch (IOException e) {
-        // The connection is closed regardless.
-      }
+      Sockets.closeQuietly(connection);
     }
   }
 

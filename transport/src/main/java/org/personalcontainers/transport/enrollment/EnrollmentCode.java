@@ -1,15 +1,14 @@
 package org.personalcontainers.transport.enrollment;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 
 /**
@@ -85,15 +84,10 @@ public final class EnrollmentCode {
 
   private static String proof(
       String verifier, String side, TlsChannelBinding connection, String data) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(HexFormat.of().parseHex(verifier), "HmacSHA256"));
-      mac.update((LABEL + side + "\n").getBytes(StandardCharsets.UTF_8));
-      mac.update(connection.bytes());
-      return HexFormat.of().formatHex(mac.doFinal(data.getBytes(StandardCharsets.UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is not available", e);
-    }
+    Mac mac = Digests.hmacSha256(HexFormat.of().parseHex(verifier));
+    mac.update((LABEL + side + "\n").getBytes(StandardCharsets.UTF_8));
+    mac.update(connection.bytes());
+    return HexFormat.of().formatHex(mac.doFinal(data.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Compares two proofs in constant time. */

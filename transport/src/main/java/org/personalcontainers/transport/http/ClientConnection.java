@@ -20,6 +20,7 @@ import org.apache.hc.core5.http.message.MessageSupport;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import org.apache.hc.core5.util.Timeout;
 import org.personalcontainers.transport.acceptor.SocketDeadline;
+import org.personalcontainers.transport.acceptor.Sockets;
 import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 
@@ -102,7 +103,7 @@ final class ClientConnection extends DefaultBHttpClientConnection {
       throw e;
     } finally {
       if (deadline.isExpired()) {
-        closeQuietly(channel);
+        Sockets.closeQuietly(channel);
       }
     }
   }
@@ -162,14 +163,6 @@ final class ClientConnection extends DefaultBHttpClientConnection {
   /** Closes immediately, without a graceful shutdown, and unblocks waiting threads. */
   @Override
   public void close() {
-    closeQuietly(channel);
-  }
-
-  static void closeQuietly(SocketChannel channel) {
-    try {
-      channel.close();
-    } catch (IOException e) {
-      // The channel is closed regardless.
-    }
+    Sockets.closeQuietly(channel);
   }
 }

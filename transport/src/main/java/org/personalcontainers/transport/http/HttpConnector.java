@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 import jdk.net.UnixDomainPrincipal;
+import org.personalcontainers.transport.acceptor.Sockets;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 
@@ -94,7 +95,7 @@ record HttpConnector(SocketAddress address, String endpoint, String host, Handsh
       }
       return connection;
     } catch (IOException e) {
-      ClientConnection.closeQuietly(channel);
+      Sockets.closeQuietly(channel);
       throw toNotSent(e, deadlineNanos - System.nanoTime() <= 0, timeout);
     }
   }

@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
+import org.personalcontainers.transport.acceptor.Sockets;
 
 /**
  * An HTTP response whose body is read as it arrives. One thread reads. Any thread can close the
@@ -212,6 +213,6 @@ public final class StreamedResponse implements AutoCloseable {
   /** Closes the connection without reading the rest of the body. */
   @Override
   public void close() {
-    ClientConnection.closeQuietly(channel);
+    Sockets.closeQuietly(channel);
   }
 }

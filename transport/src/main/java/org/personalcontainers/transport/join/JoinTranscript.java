@@ -5,12 +5,11 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 
@@ -28,7 +27,6 @@ public record JoinTranscript(
     Nonce clientNonce,
     Nonce serverNonce,
     JoiningNode node) {
-  private static final String MAC = "HmacSHA256";
 
   /** The requested role, which the proof also covers. */
   private static final String ROLE = "agent";
@@ -39,13 +37,8 @@ public record JoinTranscript(
 
   /** Computes the proof that one side has the join key. */
   public JoinProof proof(JoinKey key, JoinSide side) {
-    try {
-      Mac mac = Mac.getInstance(MAC);
-      mac.init(new SecretKeySpec(key.bytes(), MAC));
-      return new JoinProof(HexFormat.of().formatHex(mac.doFinal(message(side))));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(MAC + " is not available", e);
-    }
+    Mac mac = Digests.hmacSha256(key.bytes());
+    return new JoinProof(HexFormat.of().formatHex(mac.doFinal(message(side))));
   }
 
   /**

@@ -60,10 +60,8 @@ final class ImageDigestResolver {
       List<SwarmStackService> running, RenderedStack stack, List<RegistryCredential> credentials) {
     return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(var file, var notices)
-        ? new RenderedStack(
-            ComposeYaml.withImages(file, images(running, file.services(), credentials)),
-            stack.configs(),
-            stack.secrets())
+        ? stack.withCompose(
+            ComposeYaml.withImages(file, images(running, file.services(), credentials)))
         : stack;
   }
 

@@ -108,8 +108,7 @@ public record LocalDataPlacement(
                     .map(node -> HOSTNAME_CONSTRAINT + hostname(nodes, node))
                     .ifPresent(constraint -> constraints.put(service.name(), constraint));
               }
-              return new RenderedStack(
-                  ComposeYaml.withConstraints(file, constraints), stack.configs(), stack.secrets());
+              return stack.withCompose(ComposeYaml.withConstraints(file, constraints));
             });
   }
 
@@ -134,13 +133,11 @@ public record LocalDataPlacement(
     Map<ServiceName, String> labels = new TreeMap<>(constraints);
     labels.replaceAll((_, _) -> "true");
     String pinned = ComposeYaml.withConstraints(file, constraints);
-    return new RenderedStack(
+    return stack.withCompose(
         ComposeYaml.parse("-", pinned, VariableValues.NONE)
                 instanceof ComposeParseResult.Parsed(var constrained, var _)
             ? ComposeYaml.withDeployLabel(constrained, PINNED_LABEL, labels)
-            : pinned,
-        stack.configs(),
-        stack.secrets());
+            : pinned);
   }
 
   /** Returns the bind mounts of a service that is pinned to its files. */
@@ -322,7 +319,7 @@ public record LocalDataPlacement(
   private static boolean isSchedulableManager(SwarmNode node) {
     return node.role() == SwarmRole.MANAGER
         && node.availability() == Availability.ACTIVE
-        && node.state() != SwarmNode.State.DOWN;
+        && !node.isDown();
   }
 
   /** Returns the host name as swarm compares it, including any domain. */

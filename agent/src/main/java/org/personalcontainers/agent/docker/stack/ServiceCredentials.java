@@ -56,8 +56,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
         .services()
         .forEach(
             (name, service) -> find(service.image()).ifPresent(one -> ids.put(name, one.id())));
-    return new RenderedStack(
-        ComposeYaml.withDeployLabel(parsed.file(), LABEL, ids), stack.configs(), stack.secrets());
+    return stack.withCompose(ComposeYaml.withDeployLabel(parsed.file(), LABEL, ids));
   }
 
   /**

@@ -141,7 +141,7 @@ public final class StackOperations {
     return mtu < UnderlayInterface.DEFAULT_MTU
             && ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
                 instanceof ComposeParseResult.Parsed(var file, _)
-        ? new RenderedStack(ComposeYaml.withMtu(file, mtu), stack.configs(), stack.secrets())
+        ? stack.withCompose(ComposeYaml.withMtu(file, mtu))
         : stack;
   }
 
@@ -174,9 +174,7 @@ public final class StackOperations {
       Set<ServiceName> upToDate = upToDate();
       return upToDate.containsAll(file.services().keySet())
           ? Optional.empty()
-          : Optional.of(
-              new RenderedStack(
-                  ComposeYaml.withoutServices(file, upToDate), stack.configs(), stack.secrets()));
+          : Optional.of(stack.withCompose(ComposeYaml.withoutServices(file, upToDate)));
     }
 
     /**

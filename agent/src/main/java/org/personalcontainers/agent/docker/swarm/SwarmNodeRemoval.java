@@ -32,7 +32,7 @@ public record SwarmNodeRemoval(DockerApiClient api, SwarmNodeId id) {
     if (member.availability() != Availability.DRAIN) {
       return delete(false);
     }
-    if (member.state() == SwarmNode.State.READY) {
+    if (member.isReady()) {
       awaitTasksStopped(System.nanoTime() + DRAIN_TIMEOUT.toNanos());
     }
     return delete(true);

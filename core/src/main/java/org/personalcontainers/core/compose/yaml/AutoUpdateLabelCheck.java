@@ -37,9 +37,7 @@ record AutoUpdateLabelCheck(ComposeDiagnostics diagnostics) {
       Optional.ofNullable(values.get(label)).ifPresent(AutoUpdate::parseInterval);
     } catch (InvalidValueException invalid) {
       ComposeNode node = ComposeLabels.find(labels, label);
-      diagnostics
-          .problems()
-          .add(node.path(), node.tree().position(), invalid.problem(), invalid.remedy());
+      diagnostics.reject(node, invalid.problem(), invalid.remedy());
     }
   }
 

@@ -52,6 +52,18 @@ final class ComposeDiagnostics {
     problems.add(path, tree.position(), message, remedy);
   }
 
+  void reject(ComposeNode node, String message, String remedy) {
+    reject(node.path(), node.tree(), message, remedy);
+  }
+
+  void reject(KeyPath path, SourcePosition position, String message, String remedy) {
+    problems.add(path, position, message, remedy);
+  }
+
+  void warn(KeyPath path, SourcePosition position, String message, String remedy) {
+    notices.add(path, position, message, remedy);
+  }
+
   void warn(ComposeNode node, String message, String remedy) {
     notices.add(node.path(), node.tree().position(), message, remedy);
   }
@@ -137,5 +149,9 @@ final class ComposeDiagnostics {
           secret ? "set a different value" : invalid.remedy());
       return Optional.empty();
     }
+  }
+
+  <T> Optional<T> parse(ComposeNode node, Function<String, T> parser) {
+    return node.scalar().flatMap(scalar -> parse(node.path(), scalar, parser));
   }
 }

@@ -49,13 +49,11 @@ final class ComposeDocumentParser {
     if (noServices
         && document(root).extent() == Extent.COMPLETE
         && diagnostics.problems().isEmpty()) {
-      diagnostics
-          .problems()
-          .add(
-              KeyPath.ROOT.key("services"),
-              document(root).position(),
-              "the file defines no services",
-              ComposeErrorHints.COMPOSE.emptyFileHint());
+      diagnostics.reject(
+          KeyPath.ROOT.key("services"),
+          document(root).position(),
+          "the file defines no services",
+          ComposeErrorHints.COMPOSE.emptyFileHint());
     }
     return found;
   }

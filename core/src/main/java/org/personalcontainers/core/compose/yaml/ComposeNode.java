@@ -3,6 +3,7 @@ package org.personalcontainers.core.compose.yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
@@ -10,6 +11,10 @@ import org.personalcontainers.core.spec.tree.YamlNode.Style;
 
 /** A node of a normalized compose file, with its path. */
 record ComposeNode(KeyPath path, YamlNode tree) {
+  static ComposeNode root(ComposeFile file) {
+    return new ComposeNode(KeyPath.ROOT, file.document());
+  }
+
   Optional<ComposeNode> child(String key) {
     return tree instanceof YamlNode.Mapping mapping
         ? mapping.entry(key).map(entry -> new ComposeNode(path.key(key), entry.value()))
@@ -51,6 +56,19 @@ record ComposeNode(KeyPath path, YamlNode tree) {
 
   boolean hasText(String text) {
     return text().filter(text::equals).isPresent();
+  }
+
+  Optional<String> textAt(String... keys) {
+    return descendant(keys).flatMap(ComposeNode::text);
+  }
+
+  List<ComposeNode> itemsAt(String... keys) {
+    return descendant(keys).map(ComposeNode::items).orElse(List.of());
+  }
+
+  /** Returns whether this definition refers to a resource that the stack does not create. */
+  boolean isExternal() {
+    return child("external").filter(external -> !external.hasText("false")).isPresent();
   }
 
   /** Returns the items of a list. A single scalar counts as a list of one item. */

@@ -140,12 +140,9 @@ final class ComposeNormalizer {
     switch (rule) {
       case Ignored(var reason, var remedy) -> {
         diagnostics.markIgnored(path);
-        diagnostics
-            .notices()
-            .add(path, position, path.last() + " has no effect: " + reason, remedy);
+        diagnostics.warn(path, position, path.last() + " has no effect: " + reason, remedy);
       }
-      case Rejected(var message, var remedy) ->
-          diagnostics.problems().add(path, position, message, remedy);
+      case Rejected(var message, var remedy) -> diagnostics.reject(path, position, message, remedy);
     }
   }
 
@@ -155,15 +152,13 @@ final class ComposeNormalizer {
         fixedKeys.keys().keySet().stream().filter(key -> mapping.entry(key).isEmpty()).toList();
     Optional<String> suggestion = diagnostics.problems().suggest(entry.key(), absent);
     suggestion.ifPresent(key -> diagnostics.markInvalid(path.key(key)));
-    diagnostics
-        .problems()
-        .add(
-            path.key(entry.key()),
-            entry.position(),
-            "unknown key " + quoted(entry.key()),
-            suggestion
-                .map(SpellingSuggester::didYouMean)
-                .orElseGet(() -> "valid keys: " + String.join(", ", fixedKeys.keys().keySet())));
+    diagnostics.reject(
+        path.key(entry.key()),
+        entry.position(),
+        "unknown key " + quoted(entry.key()),
+        suggestion
+            .map(SpellingSuggester::didYouMean)
+            .orElseGet(() -> "valid keys: " + String.join(", ", fixedKeys.keys().keySet())));
   }
 
   private YamlNode normalizeAnyKeys(

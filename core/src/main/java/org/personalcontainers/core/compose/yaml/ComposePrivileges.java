@@ -64,7 +64,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
         instanceof ComposeParseResult.Parsed(ComposeFile file, var _))) {
       return List.of("this manager cannot parse the stored compose file");
     }
-    ComposeNode root = new ComposeNode(KeyPath.ROOT, file.document());
+    ComposeNode root = ComposeNode.root(file);
     List<String> found = new ArrayList<>();
     for (ComposeService service : file.services().values()) {
       ComposeNode node = root.descendant("services", service.name().value()).orElseThrow();
@@ -107,7 +107,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   }
 
   private static Stream<String> externalNames(ComposeNode root, ResourceName key) {
-    return root.descendant("networks", key.value()).filter(ComposePrivileges::isExternal).stream()
+    return root.descendant("networks", key.value()).filter(ComposeNode::isExternal).stream()
         .flatMap(network -> names(network, key).stream());
   }
 
@@ -123,8 +123,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
                 Stream.concat(
                     Stream.concat(
                         Stream.of(service.name().value()), text(node, "hostname").stream()),
-                    node.descendant("networks", key.value(), "aliases").stream()
-                        .flatMap(aliases -> aliases.items().stream())
+                    node.itemsAt("networks", key.value(), "aliases").stream()
                         .flatMap(alias -> alias.text().stream())))
         .filter(name -> !name.matches("[A-Za-z0-9-]+|" + stack + "_[\\w-]+"))
         .map(
@@ -190,7 +189,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
     if (VolumeMount.hasDriver(volume) && !isBlockVolume(volume)) {
       return Optional.of(key + " has a driver or driver_opts, which can mount any host path");
     }
-    return isExternal(volume) || hasForeignName(volume)
+    return volume.isExternal() || hasForeignName(volume)
         ? Optional.of(key + " is external, or its name does not start with " + stack + "_")
         : Optional.empty();
   }
@@ -214,7 +213,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   }
 
   private Optional<String> networkDefinition(ComposeNode network, ResourceName key) {
-    if (isExternal(network)) {
+    if (network.isExternal()) {
       return names(network, key).stream()
           .filter(name -> !isClusterOverlay(name))
           .findFirst()
@@ -273,10 +272,6 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
                     + "_");
   }
 
-  private static boolean isExternal(ComposeNode node) {
-    return node.child("external").filter(external -> !external.hasText("false")).isPresent();
-  }
-
   private boolean hasForeignName(ComposeNode node) {
     return text(node, "name").filter(name -> !name.startsWith(stack + "_")).isPresent();
   }
@@ -290,10 +285,10 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   }
 
   private static Optional<String> text(ComposeNode node, String... keys) {
-    return node.descendant(keys).flatMap(ComposeNode::text);
+    return node.textAt(keys);
   }
 
   private static List<ComposeNode> items(ComposeNode node, String key) {
-    return node.child(key).map(ComposeNode::items).orElse(List.of());
+    return node.itemsAt(key);
   }
 }

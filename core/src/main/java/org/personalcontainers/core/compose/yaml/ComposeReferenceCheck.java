@@ -63,8 +63,7 @@ final class ComposeReferenceCheck {
   private void reject(ComposeNode node, Section section, String name, Set<String> names) {
     boolean secret = diagnostics.isSecret(node.tree().position());
     diagnostics.reject(
-        node.path(),
-        node.tree(),
+        node,
         (secret ? "the interpolated value" : quoted(name))
             + " is not defined under the top-level "
             + section.key()

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose.yaml;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,7 +127,7 @@ final class ComposeRenderer {
     }
     YamlNode.Mapping rendered = ServiceDefaults.apply(envFiles.inline(mapping, service), service);
     String all = ComposePrinter.print(rendered) + dependencies;
-    ContentHash content = ContentHash.of(all.getBytes(StandardCharsets.UTF_8));
+    ContentHash content = ContentHash.of(all);
     serviceHashes.put(service.name(), content);
     return YamlTreeEdits.update(
         rendered,

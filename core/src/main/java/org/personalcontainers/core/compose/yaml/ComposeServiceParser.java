@@ -92,7 +92,7 @@ final class ComposeServiceParser {
   private Optional<RequiredFile> envFile(ComposeNode node) {
     Optional<ComposeNode> path = node.scalar().isPresent() ? Optional.of(node) : node.child("path");
     if (path.isEmpty()) {
-      diagnostics.reject(node.path(), node.tree(), "path is missing", "add path: ./FILE");
+      diagnostics.reject(node, "path is missing", "add path: ./FILE");
     }
     boolean optional = node.child("required").filter(flag -> flag.hasText("false")).isPresent();
     RequiredFile.Use use =
@@ -117,15 +117,11 @@ final class ComposeServiceParser {
         && !node.isTruncated()
         && !diagnostics.isInvalid(node.path().key("image"))) {
       boolean hasBuild = diagnostics.isIgnored(node.path().key("build"));
-      diagnostics
-          .problems()
-          .add(
-              node.path(),
-              entry.position(),
-              hasBuild ? "the image of this service must be built" : "image is missing",
-              hasBuild
-                  ? "run: pcctl stack deploy --build"
-                  : "add an image, such as image: nginx:1.29");
+      diagnostics.reject(
+          node.path(),
+          entry.position(),
+          hasBuild ? "the image of this service must be built" : "image is missing",
+          hasBuild ? "run: pcctl stack deploy --build" : "add an image, such as image: nginx:1.29");
     }
     return image.flatMap(child -> value(child, ComposeServiceParser::image));
   }
@@ -156,7 +152,7 @@ final class ComposeServiceParser {
   }
 
   private <T> Optional<T> value(ComposeNode node, Function<String, T> parser) {
-    return node.scalar().flatMap(scalar -> diagnostics.parse(node.path(), scalar, parser));
+    return diagnostics.parse(node, parser);
   }
 
   private static <T> List<T> parseAll(
@@ -220,13 +216,8 @@ final class ComposeServiceParser {
     }
 
     private void warnOverridden(ComposeNode node) {
-      diagnostics
-          .notices()
-          .add(
-              node.path(),
-              node.tree().position(),
-              "restart has no effect because deploy.restart_policy is set",
-              "remove one of them");
+      diagnostics.warn(
+          node, "restart has no effect because deploy.restart_policy is set", "remove one of them");
     }
 
     private static String parsePolicy(String text) {
@@ -244,7 +235,7 @@ final class ComposeServiceParser {
     try {
       BackupLabels.of(ComposeLabels.of(Optional.of(labels)), "");
     } catch (InvalidValueException invalid) {
-      diagnostics.reject(labels.path(), labels.tree(), invalid.problem(), invalid.remedy());
+      diagnostics.reject(labels, invalid.problem(), invalid.remedy());
     }
   }
 }

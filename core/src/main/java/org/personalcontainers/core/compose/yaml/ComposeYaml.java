@@ -6,11 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
+import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableValues;
@@ -89,6 +91,19 @@ public final class ComposeYaml {
     return problems.isEmpty()
         ? new ComposeParseResult.Parsed(file, diagnostics.warnings())
         : new ComposeParseResult.Invalid(problems.problems());
+  }
+
+  /** Returns empty if an older version rendered a file that no longer parses. */
+  public static Optional<ComposeFile> parse(RenderedStack stack) {
+    return parse("stack", stack.compose(), VariableValues.NONE)
+            instanceof ComposeParseResult.Parsed(var file, _)
+        ? Optional.of(file)
+        : Optional.empty();
+  }
+
+  /** Returns no services if the file no longer parses. */
+  public static Stream<ComposeService> services(RenderedStack stack) {
+    return parse(stack).stream().flatMap(file -> file.services().values().stream());
   }
 
   /** Replaces the keys that only docker compose understands with their swarm equivalents. */

@@ -76,7 +76,7 @@ final class ConfigOrSecretExtractor {
 
   private YamlNode extractContent(YamlNode entry, ConfigOrSecret object, byte[] content) {
     ComposeNode node = new ComposeNode(KeyPath.ROOT, entry);
-    Optional<String> templating = node.child("template_driver").flatMap(ComposeNode::text);
+    Optional<String> templating = node.textAt("template_driver");
     SortedMap<String, String> labels = ComposeLabels.of(node.child("labels"));
     ContentHashedName name = name(object, hash(content, templating, labels));
     extracted.put(name, SwarmConfigOrSecret.of(content, labels, templating));
@@ -107,7 +107,7 @@ final class ConfigOrSecretExtractor {
     ContentHash contentHash = ContentHash.of(content);
     boolean plain = templating.isEmpty() && labels.isEmpty();
     String all = contentHash.value() + templating.orElse("") + labels;
-    return plain ? contentHash : ContentHash.of(all.getBytes(StandardCharsets.UTF_8));
+    return plain ? contentHash : ContentHash.of(all);
   }
 
   private ContentHashedName name(ConfigOrSecret object, ContentHash content) {

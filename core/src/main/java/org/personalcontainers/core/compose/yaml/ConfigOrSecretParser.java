@@ -20,11 +20,7 @@ record ConfigOrSecretParser(Interpolator interpolator, ComposeDiagnostics diagno
     Optional<ResourceName> name =
         node.child("name")
             .or(() -> node.child("external").flatMap(external -> external.child("name")))
-            .flatMap(
-                child ->
-                    child
-                        .scalar()
-                        .flatMap(s -> diagnostics.parse(child.path(), s, ResourceName::new)));
+            .flatMap(child -> diagnostics.parse(child, ResourceName::new));
     Optional<Source> source = source(node, entry);
     return key.flatMap(found -> source.map(from -> new ConfigOrSecret(found, name, from)));
   }
@@ -44,26 +40,21 @@ record ConfigOrSecretParser(Interpolator interpolator, ComposeDiagnostics diagno
   }
 
   private void reject(ComposeNode node, Entry entry, List<ComposeNode> sources) {
-    diagnostics
-        .problems()
-        .add(
-            node.path(),
-            entry.position(),
-            sources.isEmpty()
-                ? "the config or secret has no source for its content"
-                : sources.get(0).path().last()
-                    + " and "
-                    + sources.get(1).path().last()
-                    + " cannot be used together",
-            sources.isEmpty() ? "add file: ./NAME or external: true" : "remove one of them");
+    diagnostics.reject(
+        node.path(),
+        entry.position(),
+        sources.isEmpty()
+            ? "the config or secret has no source for its content"
+            : sources.get(0).path().last()
+                + " and "
+                + sources.get(1).path().last()
+                + " cannot be used together",
+        sources.isEmpty() ? "add file: ./NAME or external: true" : "remove one of them");
   }
 
   private Optional<Source> source(ComposeNode node) {
     return switch (node.path().last()) {
-      case "file" ->
-          node.scalar()
-              .flatMap(scalar -> diagnostics.parse(node.path(), scalar, LocalFilePath::of))
-              .map(ConfigOrSecret.Local::new);
+      case "file" -> diagnostics.parse(node, LocalFilePath::of).map(ConfigOrSecret.Local::new);
       case "content" ->
           node.scalar()
               .map(
@@ -79,8 +70,8 @@ record ConfigOrSecretParser(Interpolator interpolator, ComposeDiagnostics diagno
   }
 
   private Optional<VariableValue> variable(ComposeNode node) {
-    return node.scalar()
-        .flatMap(scalar -> diagnostics.parse(node.path(), scalar, VariableName::new))
+    return diagnostics
+        .parse(node, VariableName::new)
         .flatMap(name -> interpolator.require(node.path(), node.tree().position(), name));
   }
 }

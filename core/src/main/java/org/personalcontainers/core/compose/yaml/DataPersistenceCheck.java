@@ -93,10 +93,7 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
   }
 
   private static Optional<Database> database(ComposeNode service) {
-    return service
-        .child("image")
-        .flatMap(ComposeNode::text)
-        .flatMap(DataPersistenceCheck::database);
+    return service.textAt("image").flatMap(DataPersistenceCheck::database);
   }
 
   private static Optional<Database> database(String image) {

@@ -29,7 +29,6 @@ import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.tree.FileProblem;
-import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -112,7 +111,7 @@ public final class DeployedFiles {
   }
 
   private static ComposeNode root(ComposeFile file) {
-    return new ComposeNode(KeyPath.ROOT, file.document());
+    return ComposeNode.root(file);
   }
 
   private static ComposeNode node(ComposeFile file, ComposeService service) {
@@ -216,11 +215,7 @@ public final class DeployedFiles {
       if (!resources.envFiles().isEmpty() && !variables.isEmpty()) {
         UnaryOperator<YamlNode.Mapping> add =
             tree -> YamlTreeEdits.withSettings(tree, "environment", variables);
-        document =
-            YamlTreeEdits.update(
-                document,
-                "services",
-                all -> YamlTreeEdits.update(all, service.name().value(), add));
+        document = YamlTreeEdits.updateService(document, service.name().value(), add);
       }
       services.put(
           service.name(),

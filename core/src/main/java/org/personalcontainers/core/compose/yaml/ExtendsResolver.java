@@ -86,7 +86,7 @@ final class ExtendsResolver {
   private Optional<ComposeNode> reject(ComposeNode reference, String message, String remedy) {
     if (!diagnostics.isInvalid(reference.path())) {
       diagnostics.markInvalid(reference.path());
-      diagnostics.reject(reference.path(), reference.tree(), message, remedy);
+      diagnostics.reject(reference, message, remedy);
     }
     return Optional.empty();
   }

@@ -84,7 +84,7 @@ record HostNameKeyTranslator(
   }
 
   private <T> Optional<T> parse(ComposeNode node, Function<String, T> parser) {
-    return node.scalar().flatMap(scalar -> diagnostics.parse(node.path(), scalar, parser));
+    return diagnostics.parse(node, parser);
   }
 
   private static String port(String text) {

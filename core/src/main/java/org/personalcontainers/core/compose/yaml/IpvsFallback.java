@@ -16,7 +16,6 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.ServicePort.Mode;
 import org.personalcontainers.core.compose.ServicePort.Range;
-import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
@@ -73,12 +72,8 @@ public final class IpvsFallback {
         rewritten.add(name.value());
         services.put(name, parsed);
         document =
-            YamlTreeEdits.update(
-                document,
-                "services",
-                all ->
-                    YamlTreeEdits.update(
-                        all, name.value(), tree -> rewrite(tree, service, parsed)));
+            YamlTreeEdits.updateService(
+                document, name.value(), tree -> rewrite(tree, service, parsed));
       }
     }
     if (!rewritten.isEmpty()) {
@@ -95,11 +90,9 @@ public final class IpvsFallback {
     if (file.deploySetting(name, ENDPOINT_MODE).equals(Optional.of("vip"))) {
       return Optional.of("it sets endpoint_mode: vip");
     }
-    if (new ComposeNode(KeyPath.ROOT, file.document())
-        .descendant("services", name.value(), "ports").stream()
-            .flatMap(ports -> ports.items().stream())
-            .flatMap(port -> port.child("mode").flatMap(ComposeNode::text).stream())
-            .anyMatch("ingress"::equalsIgnoreCase)) {
+    if (ComposeNode.root(file).itemsAt("services", name.value(), "ports").stream()
+        .flatMap(port -> port.textAt("mode").stream())
+        .anyMatch("ingress"::equalsIgnoreCase)) {
       return Optional.of("a port sets mode: ingress");
     }
     if (!hasIngressPorts(service)) {

@@ -60,10 +60,7 @@ public final class LocalBindRewriter {
 
   /** In a valid file, the items correspond to the service's parsed mounts. */
   static List<ComposeNode> volumes(ComposeFile file, ComposeService service) {
-    return new ComposeNode(KeyPath.ROOT, file.document())
-        .descendant("services", service.name().value(), "volumes")
-        .map(ComposeNode::items)
-        .orElse(List.of());
+    return ComposeNode.root(file).itemsAt("services", service.name().value(), "volumes");
   }
 
   /** Returns the file to render. Every local source must have a replacement. */
@@ -77,11 +74,7 @@ public final class LocalBindRewriter {
         services.put(service.name(), withConfigs(service, replacements));
         UnaryOperator<YamlNode.Mapping> edit =
             tree -> rewrite(tree, service, volumes(file, service), replacements);
-        document =
-            YamlTreeEdits.update(
-                document,
-                "services",
-                all -> YamlTreeEdits.update(all, service.name().value(), edit));
+        document = YamlTreeEdits.updateService(document, service.name().value(), edit);
       }
     }
     for (Replacement replacement : replacements.values()) {

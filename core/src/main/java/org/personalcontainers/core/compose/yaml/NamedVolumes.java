@@ -139,10 +139,7 @@ public final class NamedVolumes {
       Optional<NodeName> node = Optional.ofNullable(nodes.get(service.name()));
       if (node.isPresent() || service.metadata().deployLabels().containsKey(NODE_LABEL)) {
         document =
-            YamlTreeEdits.update(
-                document,
-                "services",
-                all -> YamlTreeEdits.update(all, service.name().value(), old -> label(old, node)));
+            YamlTreeEdits.updateService(document, service.name().value(), old -> label(old, node));
       }
     }
     return new ComposeFile(

@@ -55,7 +55,7 @@ final class NetworkKeyTranslator {
     service
         .child(CONTAINER_NAME)
         .ifPresent(name -> addAlias(name, service.path(), name.text().orElse("")));
-    for (ComposeNode link : service.child("links").map(ComposeNode::items).orElse(List.of())) {
+    for (ComposeNode link : service.itemsAt("links")) {
       String[] parts = link.text().orElse("").split(":", 2);
       addAlias(link, KeyPath.ROOT.key("services").key(parts[0]), parts[parts.length - 1]);
     }
@@ -70,8 +70,7 @@ final class NetworkKeyTranslator {
       names.add(alias);
     } else if (!names.contains(alias)) {
       diagnostics.reject(
-          source.path(),
-          source.tree(),
+          source,
           "a service can be linked under at most " + MAX_ALIASES + " names",
           "use the service name");
     }
@@ -182,8 +181,7 @@ final class NetworkKeyTranslator {
         .ifPresent(
             address ->
                 diagnostics.reject(
-                    address.path(),
-                    address.tree(),
+                    address,
                     UnsupportedKeys.HOST_ADDRESS.message(),
                     UnsupportedKeys.HOST_ADDRESS.remedy()));
     return port.tree() instanceof YamlNode.Mapping mapping

@@ -41,8 +41,7 @@ final class ProfileFilter {
         .removeIf(name -> section.descendant(name, KEY).filter(this::isDisabled).isPresent());
     if (kept.isEmpty() && !section.entries().isEmpty()) {
       diagnostics.reject(
-          section.path(),
-          section.tree(),
+          section,
           "all services belong to profiles, and none of them is enabled",
           "pass --profile NAME, or add " + VariableName.PROFILES + "=NAME to .env");
     }

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose.yaml;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -21,7 +20,6 @@ import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
 /** Reads and overrides the services of a rendered compose file. */
@@ -94,11 +92,10 @@ public record RenderedServices(ComposeFile file) {
     return file.services().keySet().stream()
         .flatMap(
             service ->
-                new ComposeNode(KeyPath.ROOT, file.document())
-                        .descendant("services", service.value(), "healthcheck", "start_period")
-                        .flatMap(ComposeNode::text)
-                        .map(text -> seconds(text) * replicas(service).orElse(1))
-                        .stream())
+                ComposeNode.root(file)
+                    .textAt("services", service.value(), "healthcheck", "start_period")
+                    .map(text -> seconds(text) * replicas(service).orElse(1))
+                    .stream())
         .max(Comparator.naturalOrder())
         .map(seconds -> Duration.ofSeconds(Math.min(Math.round(seconds), Integer.MAX_VALUE)));
   }
@@ -134,8 +131,7 @@ public record RenderedServices(ComposeFile file) {
 
   public SortedMap<String, String> environment(ServiceName service) {
     return ComposeLabels.of(
-        new ComposeNode(KeyPath.ROOT, file.document())
-            .descendant("services", service.value(), "environment"));
+        ComposeNode.root(file).descendant("services", service.value(), "environment"));
   }
 
   public SortedMap<ServiceName, String> images() {
@@ -145,9 +141,7 @@ public record RenderedServices(ComposeFile file) {
   }
 
   private Optional<String> deploySetting(ServiceName service, String key) {
-    return new ComposeNode(KeyPath.ROOT, file.document())
-        .descendant("services", service.value(), "deploy", key)
-        .flatMap(ComposeNode::text);
+    return ComposeNode.root(file).textAt("services", service.value(), "deploy", key);
   }
 
   /** Applies the overrides. Other services keep their hash, so that they are not updated. */
@@ -164,10 +158,7 @@ public record RenderedServices(ComposeFile file) {
       if (!change.equals(ServiceOverride.NONE)) {
         effective.put(name, change);
         document =
-            YamlTreeEdits.update(
-                document,
-                "services",
-                all -> YamlTreeEdits.update(all, name.value(), tree -> edit(tree, change, hash)));
+            YamlTreeEdits.updateService(document, name.value(), tree -> edit(tree, change, hash));
       }
     }
     return new Overridden(ComposePrinter.print(document), hashes, effective);
@@ -194,9 +185,7 @@ public record RenderedServices(ComposeFile file) {
             change.image().orElse(""),
             change.restart().map(String::valueOf).orElse(""),
             change.restore().map(String::valueOf).orElse(""));
-    return change.equals(ServiceOverride.NONE)
-        ? new ContentHash(original)
-        : ContentHash.of(all.getBytes(StandardCharsets.UTF_8));
+    return change.equals(ServiceOverride.NONE) ? new ContentHash(original) : ContentHash.of(all);
   }
 
   private static YamlNode.Mapping edit(

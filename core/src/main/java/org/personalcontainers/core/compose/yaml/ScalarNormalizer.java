@@ -144,13 +144,11 @@ record ScalarNormalizer(Interpolator interpolator, ComposeDiagnostics diagnostic
   private Optional<VariableValue> lookUp(KeyPath path, VariableName name, YamlNode.Scalar scalar) {
     Optional<VariableValue> value = interpolator.value(name);
     if (value.isEmpty()) {
-      diagnostics
-          .notices()
-          .add(
-              path,
-              scalar.position(),
-              name + " has no value and is not passed to the container",
-              "add a value, or set the variable " + name);
+      diagnostics.warn(
+          path,
+          scalar.position(),
+          name + " has no value and is not passed to the container",
+          "add a value, or set the variable " + name);
     }
     if (value.isPresent() && value.get() instanceof VariableValue.Secret) {
       diagnostics.markSecret(scalar.position());

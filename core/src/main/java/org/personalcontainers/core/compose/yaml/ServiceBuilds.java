@@ -73,7 +73,7 @@ public final class ServiceBuilds {
     ComposeNode build =
         new ComposeNode(
             raw.path(), normalizer.normalize(raw.path(), SCHEMA, raw.tree()).orElse(raw.tree()));
-    Function<String, Optional<String>> text = key -> build.child(key).flatMap(ComposeNode::text);
+    Function<String, Optional<String>> text = key -> build.textAt(key);
     List<String> options = new ArrayList<>();
     List.of("target", "network")
         .forEach(key -> text.apply(key).ifPresent(value -> options.add("--" + key + "=" + value)));
@@ -109,19 +109,15 @@ public final class ServiceBuilds {
             "the service runs the image that was built, not this one",
             "to pull it instead, remove build");
         result =
-            YamlTreeEdits.update(
+            YamlTreeEdits.updateService(
                 result,
-                "services",
-                all ->
-                    YamlTreeEdits.update(
-                        all,
-                        name,
-                        service ->
-                            YamlTreeEdits.with(
-                                YamlTreeEdits.without(service, KEY),
-                                "image",
-                                YamlTreeEdits.text(
-                                    service.position(), image.get().reveal().replace("$", "")))));
+                name,
+                service ->
+                    YamlTreeEdits.with(
+                        YamlTreeEdits.without(service, KEY),
+                        "image",
+                        YamlTreeEdits.text(
+                            service.position(), image.get().reveal().replace("$", ""))));
       }
     }
     return result;

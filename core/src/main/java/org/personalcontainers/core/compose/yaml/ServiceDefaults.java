@@ -98,8 +98,7 @@ final class ServiceDefaults {
 
   private static boolean usesBlockVolume(YamlNode.Mapping deploy) {
     return new ComposeNode(KeyPath.ROOT, deploy)
-        .descendant("placement", "constraints").stream()
-            .flatMap(constraints -> constraints.items().stream())
+        .itemsAt("placement", "constraints").stream()
             .flatMap(constraint -> constraint.text().stream())
             .anyMatch(constraint -> constraint.contains(BlockVolumeName.LABEL_PREFIX));
   }
@@ -120,8 +119,7 @@ final class ServiceDefaults {
 
   private static Optional<String> scalar(YamlNode.Mapping mapping, String key) {
     return mapping
-        .entry(key)
-        .map(YamlNode.Entry::value)
+        .at(key)
         .filter(YamlNode.Scalar.class::isInstance)
         .map(value -> ((YamlNode.Scalar) value).text());
   }

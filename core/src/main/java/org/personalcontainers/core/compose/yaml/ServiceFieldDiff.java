@@ -183,7 +183,7 @@ public record ServiceFieldDiff(Version before, Version after) {
   }
 
   private static Optional<String> text(ComposeNode node, String key) {
-    return node.child(key).flatMap(ComposeNode::text);
+    return node.textAt(key);
   }
 
   private static Stream<ComposeNode> children(ComposeNode node) {

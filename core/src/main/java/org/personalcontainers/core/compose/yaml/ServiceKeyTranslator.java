@@ -89,10 +89,7 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
                     .ifPresent(it -> labels.put(JobSchedule.LABEL, it.value())),
             () ->
                 diagnostics.reject(
-                    schedule.path(),
-                    schedule.tree(),
-                    "cron is missing",
-                    "add a schedule, such as cron: \"0 3 * * *\""));
+                    schedule, "cron is missing", "add a schedule, such as cron: \"0 3 * * *\""));
     schedule
         .child("time_zone")
         .flatMap(ComposeNode::scalar)
@@ -103,8 +100,7 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
           .ifPresent(
               it ->
                   diagnostics.reject(
-                      it.path(),
-                      it.tree(),
+                      it,
                       key + " cannot be used with " + SCHEDULE,
                       "remove it; each run is one task, which is not restarted"));
     }

@@ -63,8 +63,7 @@ record ServiceMountParser(ComposeDiagnostics diagnostics) {
     if (type.isEmpty() || !TYPES.contains(type.get().text().orElse(""))) {
       ComposeNode location = type.orElse(node);
       diagnostics.reject(
-          location.path(),
-          location.tree(),
+          location,
           type.isEmpty() ? "type is missing" : "unknown mount type",
           "set type to volume, bind or tmpfs");
       return Optional.empty();
@@ -93,18 +92,14 @@ record ServiceMountParser(ComposeDiagnostics diagnostics) {
 
   private Optional<String> required(ComposeNode node, String key, String example) {
     if (node.child(key).isEmpty()) {
-      diagnostics.reject(
-          node.path(), node.tree(), key + " is missing", "add " + key + ": " + example);
+      diagnostics.reject(node, key + " is missing", "add " + key + ": " + example);
     }
     return key.equals("target")
         ? parseKey(node, key, ServiceMountParser::target)
-        : node.child(key).flatMap(ComposeNode::text);
+        : node.textAt(key);
   }
 
   private <T> Optional<T> parseKey(ComposeNode node, String key, Function<String, T> parser) {
-    return node.child(key)
-        .flatMap(
-            child ->
-                child.scalar().flatMap(scalar -> diagnostics.parse(child.path(), scalar, parser)));
+    return node.child(key).flatMap(child -> diagnostics.parse(child, parser));
   }
 }

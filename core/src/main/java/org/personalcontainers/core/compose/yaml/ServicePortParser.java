@@ -114,11 +114,7 @@ record ServicePortParser(ComposeDiagnostics diagnostics) {
         node.child("protocol").flatMap(child -> parseKeyword(child, PROTOCOLS));
     Optional<Mode> mode = node.child("mode").flatMap(child -> parseKeyword(child, MODES));
     if (node.child("target").isEmpty()) {
-      diagnostics.reject(
-          node.path(),
-          node.tree(),
-          "target is missing",
-          "add the container port, such as target: 80");
+      diagnostics.reject(node, "target is missing", "add the container port, such as target: 80");
     }
     return target.map(
         port ->
@@ -127,12 +123,10 @@ record ServicePortParser(ComposeDiagnostics diagnostics) {
   }
 
   private Optional<Range> parseRange(ComposeNode node) {
-    return node.scalar()
-        .flatMap(scalar -> diagnostics.parse(node.path(), scalar, ServicePortParser::range));
+    return diagnostics.parse(node, ServicePortParser::range);
   }
 
   private <T> Optional<T> parseKeyword(ComposeNode node, Map<String, T> keywords) {
-    return node.scalar()
-        .flatMap(scalar -> diagnostics.parse(node.path(), scalar, text -> keyword(text, keywords)));
+    return diagnostics.parse(node, text -> keyword(text, keywords));
   }
 }

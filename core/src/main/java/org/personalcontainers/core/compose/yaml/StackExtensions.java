@@ -97,8 +97,8 @@ public final class StackExtensions {
             .child("registry")
             .flatMap(ComposeNode::scalar)
             .flatMap(host -> diagnostics.parse(login.path(), host, RegistryHost::parse));
-    Optional<String> username = login.child("username").flatMap(ComposeNode::text);
-    Optional<String> password = login.child("password").flatMap(ComposeNode::text);
+    Optional<String> username = login.textAt("username");
+    Optional<String> password = login.textAt("password");
     if (registry.isPresent() && username.isPresent() && password.isPresent()) {
       return Optional.of(
           new RegistryCredential(registry.get(), username.get(), password.get(), ""));
@@ -106,8 +106,7 @@ public final class StackExtensions {
     if (Stream.of("registry", "username", "password")
         .anyMatch(
             key -> new ComposeNode(KeyPath.ROOT, tree).descendant(REGISTRY_LOGIN, key).isEmpty())) {
-      diagnostics.reject(
-          login.path(), login.tree(), "a key is missing", "set registry, username and password");
+      diagnostics.reject(login, "a key is missing", "set registry, username and password");
     }
     return Optional.empty();
   }

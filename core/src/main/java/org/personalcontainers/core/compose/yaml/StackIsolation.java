@@ -51,7 +51,7 @@ public final class StackIsolation {
   private static YamlNode.Mapping service(ComposeNode node, YamlNode.Mapping service) {
     YamlNode.Mapping network = YamlTreeEdits.empty(service.position());
     for (ComposeNode used : node.children("networks")) {
-      for (ComposeNode alias : used.child("aliases").map(ComposeNode::items).orElse(List.of())) {
+      for (ComposeNode alias : used.itemsAt("aliases")) {
         network = YamlTreeEdits.withItem(network, "aliases", alias.text().orElse(""));
       }
     }
@@ -64,11 +64,7 @@ public final class StackIsolation {
                 ComposeReferenceCheck.DEFAULT_NETWORK,
                 network));
     result = YamlTreeEdits.update(result, "deploy", StackIsolation::withoutRoutes);
-    List<YamlNode> mounts =
-        node.child("volumes").stream()
-            .flatMap(list -> list.items().stream())
-            .map(StackIsolation::mount)
-            .toList();
+    List<YamlNode> mounts = node.itemsAt("volumes").stream().map(StackIsolation::mount).toList();
     return mounts.isEmpty() ? result : LocalBindRewriter.withList(result, "volumes", mounts);
   }
 
@@ -90,7 +86,7 @@ public final class StackIsolation {
     Optional<String> text = mount.text();
     String source =
         text.map(it -> it.contains(":") ? it.split(":", -1)[0] : "")
-            .or(() -> mount.child("source").flatMap(ComposeNode::text))
+            .or(() -> mount.textAt("source"))
             .orElse("");
     boolean readOnly =
         text.map(it -> it.matches(".*:.*:(.*,)?ro(,.*)?"))

@@ -24,9 +24,9 @@ final class StackNetworks {
     for (ResourceName key : used(file)) {
       YamlNode.Mapping network = network(file, key);
       ComposeNode node = new ComposeNode(KeyPath.ROOT, network);
-      if (!isExternal(node)) {
+      if (!node.isExternal()) {
         networks.put(
-            node.child("name").flatMap(ComposeNode::text).orElse(stack + "_" + key),
+            node.textAt("name").orElse(stack + "_" + key),
             ComposePrinter.print(YamlTreeEdits.without(network, "name")));
       }
     }
@@ -39,8 +39,7 @@ final class StackNetworks {
     for (ResourceName key : used(file)) {
       YamlNode.Mapping network = network(file, key);
       ComposeNode node = new ComposeNode(KeyPath.ROOT, network);
-      if (!isExternal(node)
-          && node.child("driver").flatMap(ComposeNode::text).orElse("overlay").equals("overlay")) {
+      if (!node.isExternal() && node.textAt("driver").orElse("overlay").equals("overlay")) {
         YamlNode.Mapping changed =
             YamlTreeEdits.withSetting(
                 network, "driver_opts", "com.docker.network.driver.mtu", String.valueOf(mtu));
@@ -50,10 +49,6 @@ final class StackNetworks {
       }
     }
     return document;
-  }
-
-  private static boolean isExternal(ComposeNode network) {
-    return network.child("external").filter(external -> !external.hasText("false")).isPresent();
   }
 
   static SortedSet<ResourceName> used(ComposeFile file) {

@@ -60,29 +60,16 @@ final class StackSettingsParser {
 
   private void parse(Entry entry, ComposeNode node) {
     StackSetting.Kind kind =
-        node.child("type")
-            .flatMap(ComposeNode::text)
-            .map(StackSettingsParser::kind)
-            .orElse(StackSetting.Kind.TEXT);
-    String question = node.child("question").flatMap(ComposeNode::text).orElse("");
+        node.textAt("type").map(StackSettingsParser::kind).orElse(StackSetting.Kind.TEXT);
+    String question = node.textAt("question").orElse("");
     name(entry, node)
-        .map(
-            name ->
-                new StackSetting(
-                    name,
-                    kind,
-                    question,
-                    node.child("default").flatMap(ComposeNode::text),
-                    when(node)))
+        .map(name -> new StackSetting(name, kind, question, node.textAt("default"), when(node)))
         .filter(setting -> validate(setting, setting.defaultText(), node, "default"))
         .ifPresent(setting -> settings.put(setting, node));
   }
 
   private Optional<VariableName> when(ComposeNode node) {
-    return node.child("when")
-        .flatMap(
-            child ->
-                child.scalar().flatMap(s -> diagnostics.parse(child.path(), s, VariableName::new)));
+    return node.child("when").flatMap(child -> diagnostics.parse(child, VariableName::new));
   }
 
   private static StackSetting.Kind kind(String keyword) {
@@ -97,9 +84,7 @@ final class StackSettingsParser {
       }
       return Optional.of(name);
     } catch (InvalidValueException invalid) {
-      diagnostics
-          .problems()
-          .add(node.path(), entry.position(), invalid.problem(), invalid.remedy());
+      diagnostics.reject(node.path(), entry.position(), invalid.problem(), invalid.remedy());
       return Optional.empty();
     }
   }
@@ -120,7 +105,7 @@ final class StackSettingsParser {
       return true;
     } catch (InvalidValueException invalid) {
       String message = setting.isSecret() ? "invalid secret value" : invalid.problem();
-      diagnostics.reject(node.path(), node.tree(), label + ": " + message, invalid.remedy());
+      diagnostics.reject(node, label + ": " + message, invalid.remedy());
       return false;
     }
   }

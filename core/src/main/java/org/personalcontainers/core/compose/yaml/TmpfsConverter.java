@@ -37,11 +37,7 @@ record TmpfsConverter(ComposeDiagnostics diagnostics) {
       return mapping;
     }
     List<YamlNode> mounts = new ArrayList<>();
-    service
-        .child(MOUNTS)
-        .map(ComposeNode::items)
-        .orElse(List.of())
-        .forEach(node -> mounts.add(node.tree()));
+    service.itemsAt(MOUNTS).forEach(node -> mounts.add(node.tree()));
     tmpfs.ifPresent(list -> list.items().forEach(node -> mounts.add(mount(node))));
     if (shmSize.isPresent() && mounts.stream().noneMatch(TmpfsConverter::mountsShm)) {
       YamlNode size = shmSize.get().tree();
@@ -89,12 +85,9 @@ record TmpfsConverter(ComposeDiagnostics diagnostics) {
   }
 
   private void warnIgnoredOptions(ComposeNode node) {
-    diagnostics
-        .notices()
-        .add(
-            node.path(),
-            node.tree().position(),
-            "swarm supports only the size option for tmpfs, such as size=64m",
-            "remove the other options");
+    diagnostics.warn(
+        node,
+        "swarm supports only the size option for tmpfs, such as size=64m",
+        "remove the other options");
   }
 }

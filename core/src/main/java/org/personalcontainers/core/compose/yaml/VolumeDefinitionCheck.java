@@ -8,7 +8,6 @@ import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.tree.KeyPath;
 
 /** Validates the storage settings of named volumes. */
 public final class VolumeDefinitionCheck {
@@ -19,21 +18,17 @@ public final class VolumeDefinitionCheck {
   static void check(ComposeNode volume, ComposeDiagnostics diagnostics) {
     Optional<ComposeNode> storage = volume.child(VolumeMount.STORAGE_KEY);
     storage
-        .filter(_ -> VolumeMount.isExternal(volume) || VolumeMount.hasDriver(volume))
+        .filter(_ -> volume.isExternal() || VolumeMount.hasDriver(volume))
         .ifPresent(
             node ->
                 diagnostics.reject(
-                    node.path(),
-                    node.tree(),
+                    node,
                     "x-storage cannot be combined with external, driver or driver_opts",
                     "remove x-storage, or the other key"));
     for (ComposeNode size : volume.child(VolumeMount.SIZE_KEY).stream().toList()) {
       if (Long.parseLong(size.text().orElseThrow()) < MIN_BYTES) {
         diagnostics.reject(
-            size.path(),
-            size.tree(),
-            "a block volume needs at least 64M",
-            "use a size with a unit, such as 50G");
+            size, "a block volume needs at least 64M", "use a size with a unit, such as 50G");
       } else if (storage.filter(node -> !node.hasText(StorageKind.BLOCK.keyword())).isPresent()) {
         diagnostics.warn(size, "x-size has no effect: it limits only block volumes", "remove it");
       }
@@ -47,15 +42,10 @@ public final class VolumeDefinitionCheck {
   public static List<String> reservedMounts(ComposeFile file, StackName stack) {
     List<VolumeMount> mounts = VolumeMount.all(file, stack);
     Stream<HostPath> devices =
-        new ComposeNode(KeyPath.ROOT, file.document())
-            .children("volumes").stream()
-                .flatMap(
-                    volume ->
-                        volume
-                            .descendant("driver_opts", "device")
-                            .flatMap(ComposeNode::text)
-                            .flatMap(VolumeMount::hostPath)
-                            .stream());
+        ComposeNode.root(file).children("volumes").stream()
+            .flatMap(
+                volume ->
+                    volume.textAt("driver_opts", "device").flatMap(VolumeMount::hostPath).stream());
     return Stream.concat(
             mounts.stream()
                 .filter(mount -> mount.kind() == StorageKind.BLOCK)

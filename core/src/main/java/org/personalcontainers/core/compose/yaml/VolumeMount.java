@@ -93,7 +93,7 @@ public record VolumeMount(
   private static VolumeMount named(
       ComposeFile file, StackName stack, ComposeService service, int index, ResourceName key) {
     ComposeNode volume =
-        new ComposeNode(KeyPath.ROOT, file.document())
+        ComposeNode.root(file)
             .descendant("volumes", key.value())
             .orElse(new ComposeNode(KeyPath.ROOT, YamlTreeEdits.empty(file.document().position())));
     String name =
@@ -101,9 +101,9 @@ public record VolumeMount(
             .child("name")
             .or(() -> volume.descendant("external", "name"))
             .flatMap(ComposeNode::text)
-            .orElse(isExternal(volume) ? key.value() : stack + "_" + key);
+            .orElse(volume.isExternal() ? key.value() : stack + "_" + key);
     boolean block = name.endsWith(BLOCK_SUFFIX);
-    Definition plain = isExternal(volume) ? Definition.EXTERNAL : Definition.MANAGED;
+    Definition plain = volume.isExternal() ? Definition.EXTERNAL : Definition.MANAGED;
     return new VolumeMount(
         service,
         index,
@@ -111,19 +111,12 @@ public record VolumeMount(
         block ? StorageKind.BLOCK : StorageKind.LOCAL,
         !block && (hasDriver(volume) || name.contains("{{")) ? Definition.CUSTOM : plain,
         Optional.empty(),
-        volume
-            .child(STORAGE_KEY)
-            .flatMap(ComposeNode::text)
-            .map(text -> StorageKind.valueOf(text.toUpperCase(Locale.ROOT))),
-        volume.child(SIZE_KEY).flatMap(ComposeNode::text).map(Long::valueOf));
-  }
-
-  static boolean isExternal(ComposeNode volume) {
-    return volume.child("external").filter(node -> !node.hasText("false")).isPresent();
+        volume.textAt(STORAGE_KEY).map(text -> StorageKind.valueOf(text.toUpperCase(Locale.ROOT))),
+        volume.textAt(SIZE_KEY).map(Long::valueOf));
   }
 
   static boolean hasDriver(ComposeNode volume) {
-    return !volume.child("driver").flatMap(ComposeNode::text).orElse("local").equals("local")
+    return !volume.textAt("driver").orElse("local").equals("local")
         || volume.child("driver_opts").isPresent();
   }
 

@@ -140,9 +140,6 @@ public final class VolumeRewriter {
 
   private static YamlNode.Mapping updateService(
       YamlNode.Mapping document, VolumeMount mount, UnaryOperator<YamlNode.Mapping> change) {
-    return YamlTreeEdits.update(
-        document,
-        "services",
-        all -> YamlTreeEdits.update(all, mount.service().name().value(), change));
+    return YamlTreeEdits.updateService(document, mount.service().name().value(), change);
   }
 }

@@ -74,6 +74,11 @@ final class YamlTreeEdits {
     return with(mapping, key, change.apply(child(mapping, key).orElse(empty(mapping.position()))));
   }
 
+  static YamlNode.Mapping updateService(
+      YamlNode.Mapping document, String name, UnaryOperator<YamlNode.Mapping> change) {
+    return update(document, "services", services -> update(services, name, change));
+  }
+
   /** Transforms each service of a document. The function gets it as a node and as a mapping. */
   static YamlNode.Mapping mapServices(
       YamlNode.Mapping document,
@@ -95,8 +100,7 @@ final class YamlTreeEdits {
 
   static Optional<YamlNode.Mapping> child(YamlNode.Mapping mapping, String key) {
     return mapping
-        .entry(key)
-        .map(Entry::value)
+        .at(key)
         .filter(YamlNode.Mapping.class::isInstance)
         .map(YamlNode.Mapping.class::cast);
   }
@@ -112,7 +116,7 @@ final class YamlTreeEdits {
    */
   static YamlNode.Mapping withSettings(
       YamlNode.Mapping mapping, String key, Map<String, String> settings) {
-    Optional<YamlNode> list = mapping.entry(key).map(Entry::value);
+    Optional<YamlNode> list = mapping.at(key);
     return list.isPresent() && list.get() instanceof YamlNode.Sequence sequence
         ? with(mapping, key, withItems(sequence, settings))
         : update(mapping, key, child -> withEntries(child, settings));
@@ -148,7 +152,7 @@ final class YamlTreeEdits {
 
   /** Appends an item to the list under the key, creating the list if needed. */
   static YamlNode.Mapping withItem(YamlNode.Mapping mapping, String key, String text) {
-    Optional<YamlNode> list = mapping.entry(key).map(Entry::value);
+    Optional<YamlNode> list = mapping.at(key);
     List<YamlNode> items = new ArrayList<>();
     if (list.isPresent() && list.get() instanceof YamlNode.Sequence existing) {
       items.addAll(existing.items());
@@ -161,8 +165,7 @@ final class YamlTreeEdits {
   /** Removes a setting under the key, in mapping or list syntax. */
   static YamlNode.Mapping withoutSetting(YamlNode.Mapping mapping, String key, String name) {
     return mapping
-        .entry(key)
-        .map(Entry::value)
+        .at(key)
         .map(
             list ->
                 switch (list) {

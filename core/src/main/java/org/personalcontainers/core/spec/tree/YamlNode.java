@@ -11,6 +11,16 @@ import java.util.Optional;
 public sealed interface YamlNode {
   SourcePosition position();
 
+  /** Follows the keys through nested mappings. */
+  default Optional<YamlNode> at(String... keys) {
+    Optional<YamlNode> node = Optional.of(this);
+    for (String key : keys) {
+      node =
+          node.map(it -> it instanceof Mapping map ? map.byKey().get(key) : null).map(Entry::value);
+    }
+    return node;
+  }
+
   record Scalar(SourcePosition position, String text, Style style) implements YamlNode {}
 
   record Mapping(SourcePosition position, Map<String, Entry> byKey, Extent extent)

@@ -95,7 +95,7 @@ final class MappingReader {
 
   /** Returns the unparsed value of the key. */
   Optional<YamlNode> node(String key) {
-    return mapping.entry(key).map(Entry::value);
+    return mapping.at(key);
   }
 
   boolean has(SpecKey<?> key) {

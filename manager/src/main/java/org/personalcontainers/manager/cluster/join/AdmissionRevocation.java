@@ -26,7 +26,7 @@ public final class AdmissionRevocation {
   private static List<DocumentWrite> revoke(
       SortedMap<DocumentName, StoredDocument> all, NodeName node, StoredDocument document) {
     List<DocumentWrite> writes = new ArrayList<>();
-    writes.add(new DocumentWrite.Delete(document.name(), document.revision()));
+    writes.add(document.deletion());
     KeyFingerprint key = AdmissionRecord.read(document).key().fingerprint();
     if (!AdmissionRecord.isKeyUsedByOtherNode(all, node, key)) {
       writes.add(RevocationList.with(all, key.value()));

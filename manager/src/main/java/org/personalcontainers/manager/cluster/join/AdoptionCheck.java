@@ -153,7 +153,7 @@ record AdoptionCheck(HandBuiltCluster cluster, ClusterSpec spec) {
       NodeStatus host = Objects.requireNonNull(cluster.members().get(cluster.host(brick))).status();
       BrickRootContent root =
           HandBuiltCluster.known(host, "its bricks", host.bricks()).get(volume.name());
-      if (brick.state() != Brick.State.ONLINE
+      if (!brick.isOnline()
           || root == null
           || !BrickId.adopted(volume.id()).equals(root.markers().get(BrickLocation.ADOPTED))) {
         throw refuse(
@@ -203,7 +203,7 @@ record AdoptionCheck(HandBuiltCluster cluster, ClusterSpec spec) {
               .formatted(desired.name(), desired.mount(), node),
           "mount the same volume there on all nodes; its name can contain only lower-case letters, digits, - and _");
     }
-    if (exists && (mount == null || mount.health() != MountStatus.Health.RESPONSIVE)) {
+    if (exists && (mount == null || !mount.isResponsive())) {
       throw refuse(
           "volume %s is not mounted at %s on %s, or does not respond"
               .formatted(desired.name(), desired.mount(), node),

@@ -79,7 +79,7 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
       NodeStatus status = status(candidate);
       if (!(known(status, "Docker", status.swarm()) instanceof SwarmMembership.Member member)
           || !member.id().equals(node.id())
-          || node.state() != SwarmNode.State.READY) {
+          || !node.isReady()) {
         throw missing(node, "is not ready");
       }
       members.put(

@@ -124,7 +124,9 @@ public final class NodeAdmission {
   }
 
   private static JoinDecision redirect(NodeName leader, ClusterState state) {
-    return Optional.ofNullable(state.spec().nodes().get(leader))
+    return state
+        .spec()
+        .node(leader)
         .<JoinDecision>map(
             node ->
                 new JoinDecision.Redirect(

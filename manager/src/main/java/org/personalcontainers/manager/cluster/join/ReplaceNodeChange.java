@@ -30,7 +30,7 @@ record ReplaceNodeChange(
   @Override
   public StateChangeRequest.Proposal apply(ClusterState state) {
     NodeName name = candidate.name();
-    Optional<NodeSpec> nodeSpec = Optional.ofNullable(state.spec().nodes().get(name));
+    Optional<NodeSpec> nodeSpec = state.spec().node(name);
     Optional<StoredDocument> document =
         Optional.ofNullable(store.documents().get(AdmissionRecord.name(name)));
     if (nodeSpec.isEmpty() || document.isEmpty()) {

@@ -26,6 +26,7 @@ import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.manager.access.Caller;
@@ -86,9 +87,7 @@ public final class MaintenanceScheduler {
                 view ->
                     view.cluster().nodes().values().stream()
                         .filter(
-                            node ->
-                                node.state() != SwarmNode.State.DOWN
-                                    && node.availability() == Availability.ACTIVE)
+                            node -> !node.isDown() && node.availability() == Availability.ACTIVE)
                         .map(SwarmNode::id)
                         .toList())
             .orElse(active);
@@ -147,7 +146,7 @@ public final class MaintenanceScheduler {
   }
 
   private void prune(PlanningInput input, NodeSpec node, Instant now) {
-    var running = input.swarm().flatMap(view -> view.cluster().stacks().ifKnown());
+    var running = input.observedStacks();
     if (running.isEmpty()
         || now.isBefore(nextPrune.getOrDefault(node.name(), now))
         || !isFilling(input, node.name())) {
@@ -191,8 +190,7 @@ public final class MaintenanceScheduler {
         .flatMap(
             path ->
                 input
-                    .status(node)
-                    .flatMap(status -> status.machine().ifKnown())
+                    .known(node, NodeStatus::machine)
                     .map(machine -> machine.disks().get(new HostPath(path)))
                     .stream())
         .anyMatch(disk -> disk.used() > PRUNE_ABOVE_PERCENT);

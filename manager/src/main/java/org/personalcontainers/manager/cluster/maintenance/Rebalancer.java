@@ -61,9 +61,7 @@ record Rebalancer(
     return input.statuses().keySet().stream()
         .filter(node -> !input.drains(node))
         .flatMap(node -> input.member(node).stream())
-        .filter(
-            node ->
-                node.state() == SwarmNode.State.READY && node.availability() == Availability.ACTIVE)
+        .filter(node -> node.isReady() && node.availability() == Availability.ACTIVE)
         .toList();
   }
 

@@ -84,6 +84,6 @@ record InvitedManagers(DocumentStore store) {
   private Optional<DocumentWrite> deletion(MemberId member) {
     return document(member.node())
         .filter(document -> contains(member))
-        .map(document -> new DocumentWrite.Delete(document.name(), document.revision()));
+        .map(StoredDocument::deletion);
   }
 }

@@ -142,7 +142,9 @@ final class MembershipContext {
    * removed.
    */
   private Optional<NodeSpec> spec(NodeName node) {
-    return Optional.ofNullable(state.spec().nodes().get(node))
+    return state
+        .spec()
+        .node(node)
         .or(() -> specFromRaftAddress(node).filter(_ -> !isRemoved(node)));
   }
 

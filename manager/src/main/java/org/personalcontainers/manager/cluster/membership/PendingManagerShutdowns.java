@@ -47,7 +47,7 @@ record PendingManagerShutdowns(DocumentStore store) {
       if (notInSpec
           || rejoined
           || (unneeded && reachable.contains(node) && context.tryStop(node))) {
-        context.tryCommit(List.of(new DocumentWrite.Delete(document.name(), document.revision())));
+        context.tryCommit(List.of(document.deletion()));
       }
     }
     stopInvited(context, desired, reachable);

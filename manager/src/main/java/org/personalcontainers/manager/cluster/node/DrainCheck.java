@@ -69,7 +69,7 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
 
   private Stream<SwarmNode> others() {
     return swarm.cluster().nodes().values().stream()
-        .filter(member -> member.state() == SwarmNode.State.READY)
+        .filter(SwarmNode::isReady)
         .filter(member -> !member.hostname().equals(node));
   }
 

@@ -125,7 +125,7 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
   }
 
   private boolean isUp(PlanningInput input) {
-    return member(input).filter(swarmNode -> swarmNode.state() != SwarmNode.State.DOWN).isPresent();
+    return member(input).filter(swarmNode -> !swarmNode.isDown()).isPresent();
   }
 
   /** Lists the data that exists only on this node, so that the user sees it before confirming. */

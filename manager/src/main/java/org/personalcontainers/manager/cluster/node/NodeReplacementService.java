@@ -70,7 +70,7 @@ public record NodeReplacementService(ApiContext context) {
                 EventType.NODE_UPDATED,
                 EventSubject.node(old));
     OperationId id =
-        ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN
+        request.isDryRun()
             ? state.ledger().operations().nextId()
             : context.state().ledger().operations().latestLike(task).orElseThrow().id();
     List<PlanResponse.Wait> waiting =

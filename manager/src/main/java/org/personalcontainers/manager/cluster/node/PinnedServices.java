@@ -2,12 +2,9 @@ package org.personalcontainers.manager.cluster.node;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.plan.PlacementConstraints;
@@ -28,15 +25,7 @@ record PinnedServices(List<SwarmNode> node, List<SwarmNode> others) {
   }
 
   List<ServiceName> in(RenderedStack stack) {
-    return switch (ComposeYaml.parse("stack", stack.compose(), VariableValues.NONE)) {
-      case ComposeParseResult.Parsed(ComposeFile file, var _) ->
-          file.services().values().stream()
-              .filter(this::isPinned)
-              .map(ComposeService::name)
-              .toList();
-      // A file rendered by an older version may no longer parse. The stack keeps running.
-      case ComposeParseResult.Invalid _ -> List.of();
-    };
+    return ComposeYaml.services(stack).filter(this::isPinned).map(ComposeService::name).toList();
   }
 
   private boolean isPinned(ComposeService service) {

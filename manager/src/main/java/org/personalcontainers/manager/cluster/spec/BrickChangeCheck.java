@@ -110,7 +110,9 @@ record BrickChangeCheck(ApiContext context) {
   }
 
   private Optional<DirectorySpace> measure(PlanningInput input, NodeName node, HostPath path) {
-    return Optional.ofNullable(input.spec().nodes().get(node))
+    return input
+        .spec()
+        .node(node)
         .filter(_ -> input.status(node).isPresent())
         .flatMap(spec -> context.measure(spec, path));
   }

@@ -72,7 +72,7 @@ public record SpecUpdater(ApiContext context) {
     }
     PlanResponse plan = context.plan(next);
     String diff = LineDiff.of(before, change.yaml());
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+    if (apiRequest.isDryRun()) {
       return new ApplySpecResult(ApplySpecResult.Outcome.DRY_RUN, update.revision(), diff, plan);
     }
     commit(change);

@@ -65,7 +65,7 @@ public record VolumeReplicationService(ApiContext context) {
             .sorted()
             .toList();
     List<String> named = new StackData(state, StackRepository.of(context)).convertibleVolumes();
-    boolean dryRun = ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN;
+    boolean dryRun = request.isDryRun();
     Optional<Directory> source = chooseSource(directories, from);
     if (source.isEmpty()) {
       if (dryRun) {

@@ -173,7 +173,7 @@ public record OperationService(ApiContext context) {
           changed.set(ledger);
           return new Proposal.Accepted(state.with(ledger));
         };
-    boolean apply = ApiContext.runMode(request) == ApiContext.RunMode.APPLY;
+    boolean apply = !request.isDryRun();
     if (apply) {
       context.change(proposal);
     } else {

@@ -13,6 +13,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.gluster.plan.VolumeDeletionPlanner;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -83,8 +84,7 @@ public record VolumeDeletionService(ApiContext context) {
     List<HostPath> mountPoints = new ArrayList<>();
     for (NodeName node : state.spec().nodes().keySet()) {
       input
-          .status(node)
-          .flatMap(status -> status.mounts().ifKnown())
+          .known(node, NodeStatus::mounts)
           .orElseThrow(
               () ->
                   ApiException.conflict(

@@ -10,7 +10,6 @@ import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.BrickFenceCheck;
-import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -240,13 +239,12 @@ final class BlockVolumePlanner {
                       new LedgerEntry.BlockAssigned(
                           volume, claim.stack(), node, fence.nextGeneration())),
               () ->
-                  builder.addWaiting(
+                  builder.waitFor(
                       subject(volume),
-                      new Reason.Prerequisite(
-                          "an active node that has mounted volume "
-                              + BlockVolumeName.STORE
-                              + " and satisfies the constraints of "
-                              + claim.group().services())));
+                      "an active node that has mounted volume "
+                          + BlockVolumeName.STORE
+                          + " and satisfies the constraints of "
+                          + claim.group().services()));
     }
   }
 
@@ -255,7 +253,7 @@ final class BlockVolumePlanner {
   }
 
   private void await(BlockVolumeName volume, NodeName node, String prerequisite) {
-    builder.addWaiting(subject(volume), node, new Reason.Prerequisite(prerequisite));
+    builder.waitFor(subject(volume), node, prerequisite);
   }
 
   private static PlanSubject subject(BlockVolumeName volume) {

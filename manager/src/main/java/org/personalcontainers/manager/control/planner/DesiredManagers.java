@@ -109,7 +109,7 @@ public final class DesiredManagers {
    * others are down; if they are dead, it stays a manager forever.
    */
   static boolean canDemote(List<SwarmNode> others) {
-    long up = others.stream().filter(node -> node.state() == SwarmNode.State.READY).count();
+    long up = others.stream().filter(SwarmNode::isReady).count();
     return up * 2 > others.size();
   }
 }

@@ -20,6 +20,7 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.step.HostStep;
 
@@ -68,8 +69,7 @@ final class DockerGidPlanner implements ResourcePlanner {
     TreeMap<NodeName, GroupId> gids = new TreeMap<>();
     for (NodeName node : input.spec().nodes().keySet()) {
       input
-          .status(node)
-          .flatMap(status -> status.host().ifKnown())
+          .known(node, NodeStatus::host)
           .flatMap(HostStatus::dockerGid)
           .ifPresent(gid -> gids.put(node, gid));
     }
@@ -107,15 +107,14 @@ final class DockerGidPlanner implements ResourcePlanner {
    */
   private static boolean ownsFiles(PlanningInput input, NodeName node) {
     return input
-        .status(node)
-        .flatMap(status -> status.mounts().ifKnown())
+        .known(node, NodeStatus::mounts)
         .filter(mounts -> mounts.values().stream().anyMatch(DockerGidPlanner::hasCompleteTree))
         .isPresent();
   }
 
   private static boolean hasCompleteTree(MountStatus mount) {
     return mount.source() instanceof MountStatus.Source.Volume
-        && mount.health() == MountStatus.Health.RESPONSIVE
+        && mount.isResponsive()
         && mount.tree() == MountStatus.Tree.COMPLETE;
   }
 
@@ -174,8 +173,7 @@ final class DockerGidPlanner implements ResourcePlanner {
   private static boolean mayRunAdoptedServices(PlanningInput input, NodeName node) {
     return !input.ledger().adoptedBricks().isEmpty()
         && input
-            .status(node)
-            .flatMap(status -> status.swarm().ifKnown())
+            .known(node, NodeStatus::swarm)
             .filter(SwarmMembership.Inactive.class::isInstance)
             .isEmpty();
   }

@@ -4,7 +4,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
@@ -25,7 +24,7 @@ record DrainPlanner(PlanningInput input, SwarmView view, SwarmNode member, PlanB
 
   /** Returns the availability that the node must have now. */
   Availability plan() {
-    if (member.state() == SwarmNode.State.DOWN) {
+    if (member.isDown()) {
       return Availability.DRAIN;
     }
     if (view.cluster().stacks().ifKnown().isEmpty() && !input.stacks().isEmpty()) {
@@ -82,15 +81,12 @@ record DrainPlanner(PlanningInput input, SwarmView view, SwarmNode member, PlanB
 
   private boolean hasOtherNode(ServiceStatus.Placement placement) {
     return view.cluster().nodes().values().stream()
-        .filter(
-            other ->
-                other.availability() == Availability.ACTIVE
-                    && other.state() == SwarmNode.State.READY)
+        .filter(other -> other.availability() == Availability.ACTIVE && other.isReady())
         .anyMatch(new PlacementConstraints(placement.constraints())::allow);
   }
 
   private void await(String event) {
-    builder.addWaiting(subject(), member.hostname(), new Reason.Prerequisite(event));
+    builder.waitFor(subject(), member.hostname(), event);
   }
 
   private PlanSubject subject() {

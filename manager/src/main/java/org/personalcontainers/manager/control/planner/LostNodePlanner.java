@@ -43,15 +43,11 @@ record LostNodePlanner(PlanningInput input, PlanBuilder builder) {
     if (reset.isPresent()) {
       builder.addWaiting(subject, node, new Reason.Busy(reset.get()));
     } else if (input.ledger().operations().recovery().isPresent()) {
-      builder.addWaiting(subject, node, new Reason.Prerequisite("the recovery to finish"));
+      builder.waitFor(subject, node, "the recovery to finish");
     } else if (!input.isolatesLostNodes(status)) {
-      builder.addWaiting(
-          subject,
-          node,
-          new Reason.Prerequisite("the node's firewall and hosts file to be updated"));
+      builder.waitFor(subject, node, "the node's firewall and hosts file to be updated");
     } else if (usesGluster && peer.isEmpty()) {
-      builder.addWaiting(
-          subject, node, new Reason.Prerequisite("glusterd on " + node + " to respond"));
+      builder.waitFor(subject, node, "glusterd on " + node + " to respond");
     } else if (status.swarm().equals(Fact.known(new SwarmMembership.Inactive()))
         && (!usesGluster || hasNoGlusterState(status))) {
       builder.add(subject, new WriteLedger(new LedgerEntry.LostNodeCleared(node)));

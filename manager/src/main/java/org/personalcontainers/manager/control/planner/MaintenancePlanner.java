@@ -14,7 +14,6 @@ import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
 import org.personalcontainers.core.operation.OperationTask.MaintainNodes.Phase;
 import org.personalcontainers.core.plan.BlockPlacement;
-import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -22,10 +21,10 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.HostStep;
@@ -53,7 +52,7 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
       OperationSteps steps, List<OperationTask.Rebalance.Service> services) {
     PlanningInput.SwarmView view = steps.input().swarm().orElse(null);
     if (view == null || !(view.cluster().stacks() instanceof Fact.Known(var stacks))) {
-      steps.waitFor(new Reason.Prerequisite("the swarm to report its services"));
+      steps.waitFor("the swarm to report its services");
       return;
     }
     for (var next : services) {
@@ -99,7 +98,7 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
     if (job != null && isStartable() && (Impact.of(job) == Impact.SAFE || risk().isEmpty())) {
       steps.add(new HostStep.StartJob(task.node(), jobId(), job));
     } else {
-      awaited().ifPresent(event -> steps.waitFor(new Reason.Prerequisite(event)));
+      awaited().ifPresent(event -> steps.waitFor(event));
     }
   }
 
@@ -143,10 +142,7 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
   }
 
   public Optional<String> bootId() {
-    return input
-        .status(task.node())
-        .flatMap(status -> status.machine().ifKnown())
-        .flatMap(MachineStatus::bootId);
+    return input.known(task.node(), NodeStatus::machine).flatMap(MachineStatus::bootId);
   }
 
   private boolean hasRebooted() {
@@ -172,7 +168,7 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
       case REBOOT -> unless(hasRebooted(), node + " to shut down");
       case VERIFY ->
           unless(
-                  input.member(node).filter(it -> it.state() == SwarmNode.State.READY).isPresent(),
+                  input.member(node).filter(SwarmNode::isReady).isPresent(),
                   node + " to be ready in the swarm")
               .or(this::mounts);
       case HEAL ->
@@ -250,11 +246,7 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
   /** A move would take much longer if a brick or a leader stopped before its end. */
   private boolean isMoving(BlockPlacement.Claim claim) {
     return claim.target().filter(target -> !input.drains(target)).isPresent()
-        && input
-            .swarm()
-            .flatMap(view -> view.cluster().stacks().ifKnown())
-            .map(stacks -> stacks.get(claim.stack()))
-            .stream()
+        && input.observedStack(claim.stack()).stream()
             .flatMap(
                 stack ->
                     claim.group().services().stream()
@@ -274,8 +266,7 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
 
   private Optional<String> service(Predicate<ServiceStatus> matches, String action) {
     return input
-        .swarm()
-        .flatMap(view -> view.cluster().stacks().ifKnown())
+        .observedStacks()
         .map(
             stacks ->
                 stacks.entrySet().stream()
@@ -287,15 +278,11 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
   }
 
   private Optional<String> mounts() {
-    var mounts = input.status(task.node()).flatMap(status -> status.mounts().ifKnown());
+    var mounts = input.known(task.node(), NodeStatus::mounts);
     return input.spec().storage().volumes().values().stream()
         .map(VolumeSpec::mount)
         .filter(
-            path ->
-                mounts
-                    .map(all -> all.get(path))
-                    .filter(it -> it.health() == MountStatus.Health.RESPONSIVE)
-                    .isEmpty())
+            path -> mounts.map(all -> all.get(path)).filter(MountStatus::isResponsive).isEmpty())
         .findFirst()
         .map(path -> task.node() + " to mount " + path);
   }
@@ -306,7 +293,7 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
             name ->
                 input.pendingHeals(name).orElse(1) > 0
                     || input.volume(name).orElseThrow().bricks().stream()
-                        .anyMatch(brick -> brick.state() != Brick.State.ONLINE))
+                        .anyMatch(brick -> !brick.isOnline()))
         .findFirst()
         .map(name -> "volume " + name + " to heal");
   }

@@ -17,7 +17,6 @@ import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.OperationTask.DataTask.Phase;
 import org.personalcontainers.core.operation.OperationTask.MoveData.Copy;
 import org.personalcontainers.core.plan.BlockPlacement;
-import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.OperationSteps.NodeJob;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -28,6 +27,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.WriteLedger;
 
@@ -173,10 +173,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   }
 
   Optional<Boolean> exists(StackName stack) {
-    return input
-        .swarm()
-        .flatMap(view -> view.cluster().stacks().ifKnown())
-        .map(stacks -> stacks.containsKey(stack));
+    return input.observedStacks().map(stacks -> stacks.containsKey(stack));
   }
 
   private boolean copy(OperationTask.MoveData task) {
@@ -304,17 +301,16 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   private boolean isMounted(HostPath mount, NodeName node) {
     return require(
         input
-            .status(node)
-            .flatMap(status -> status.mounts().ifKnown())
+            .known(node, NodeStatus::mounts)
             .map(mounts -> mounts.get(mount))
-            .filter(status -> status.health() == MountStatus.Health.RESPONSIVE)
+            .filter(MountStatus::isResponsive)
             .isPresent(),
         mount + " to be mounted on " + node);
   }
 
   private boolean require(boolean condition, String prerequisite) {
     if (!condition) {
-      steps.waitFor(new Reason.Prerequisite(prerequisite));
+      steps.waitFor(prerequisite);
     }
     return condition;
   }

@@ -126,10 +126,9 @@ final class RecoveryPlanner implements ResourcePlanner {
       case ARBITER_ONLY, NO_COPY -> Optional.empty();
       case MAJORITY ->
           input
-                  .status(task.survivors().getFirst())
-                  .flatMap(status -> status.mounts().ifKnown())
+                  .known(task.survivors().getFirst(), NodeStatus::mounts)
                   .map(mounts -> mounts.get(volume.mount()))
-                  .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
+                  .filter(MountStatus::isResponsive)
                   .isPresent()
               ? Optional.empty()
               : Optional.of("mounting volume " + volume.name());

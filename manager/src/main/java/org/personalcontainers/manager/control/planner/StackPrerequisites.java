@@ -77,7 +77,7 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker) {
   }
 
   private static boolean isReady(MountStatus mount, VolumeSpec volume) {
-    return mount.health() == MountStatus.Health.RESPONSIVE
+    return mount.isResponsive()
         && (volume.tree() == VolumeSpec.Layout.NONE || mount.tree() != MountStatus.Tree.INCOMPLETE);
   }
 
@@ -124,12 +124,14 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker) {
         .mounts()
         .ifKnown()
         .map(mounts -> mounts.get(volume.mount()))
-        .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
+        .filter(MountStatus::isResponsive)
         .isPresent();
   }
 
   private static boolean acceptsTasks(NodeStatus status, PlanningInput input) {
-    return Optional.ofNullable(input.spec().nodes().get(status.node()))
+    return input
+        .spec()
+        .node(status.node())
         .filter(node -> node.availability() == Availability.ACTIVE)
         .isPresent();
   }

@@ -111,7 +111,7 @@ final class SwarmJoinPlanner {
       case Fact.Known<SwarmMembership>(SwarmMembership.ClockSkew clockSkew) ->
           builder.add(SUBJECT, new SwarmStep.RestartDocker(node.name()));
       case Fact.Known<SwarmMembership>(SwarmMembership.RolledBack rolledBack) ->
-          builder.addWaiting(SUBJECT, node.name(), new Reason.Prerequisite(AWAITING_DEMOTION));
+          builder.waitFor(SUBJECT, node.name(), AWAITING_DEMOTION);
     }
   }
 
@@ -169,8 +169,7 @@ final class SwarmJoinPlanner {
     Optional<SwarmNodeId> manager = input.member(clusterView.via()).map(SwarmNode::id);
     return manager.isPresent()
         && input
-            .status(node.name())
-            .flatMap(status -> status.cluster().ifKnown())
+            .known(node.name(), NodeStatus::cluster)
             .filter(
                 reported ->
                     reported.node(manager.get()).isEmpty()
@@ -212,7 +211,7 @@ final class SwarmJoinPlanner {
   }
 
   private boolean isLeaderless(NodeName node) {
-    return input.status(node).flatMap(reported -> reported.cluster().ifKnown()).isEmpty()
+    return input.known(node, NodeStatus::cluster).isEmpty()
         && membership(node)
             .filter(
                 reported ->
@@ -222,23 +221,21 @@ final class SwarmJoinPlanner {
   }
 
   private Optional<SwarmMembership> membership(NodeName node) {
-    return input.status(node).flatMap(status -> status.swarm().ifKnown());
+    return input.known(node, NodeStatus::swarm);
   }
 
   private static boolean isDown(SwarmNode member) {
-    return member.state() == SwarmNode.State.DOWN;
+    return member.isDown();
   }
 
   private void join(Optional<NodeName> manager, NodeSpec node, SwarmRole role) {
-    Optional<NodeSpec> via =
-        manager.flatMap(name -> Optional.ofNullable(input.spec().nodes().get(name)));
+    Optional<NodeSpec> via = manager.flatMap(name -> input.spec().node(name));
     if (via.isEmpty()) {
-      builder.addWaiting(
+      builder.waitFor(
           SUBJECT,
           node.name(),
-          new Reason.Prerequisite(
-              "a swarm manager that is listed in cluster.yml, so that this node can join the"
-                  + " swarm"));
+          "a swarm manager that is listed in cluster.yml, so that this node can join the"
+              + " swarm");
       return;
     }
     builder.add(
@@ -251,9 +248,7 @@ final class SwarmJoinPlanner {
   private void removeSuperseded(SwarmView view) {
     for (SwarmNode member : view.cluster().nodes().values()) {
       boolean stale =
-          member.state() == SwarmNode.State.DOWN
-              && member.role() == SwarmRole.WORKER
-              && isSuperseded(input, member);
+          member.isDown() && member.role() == SwarmRole.WORKER && isSuperseded(input, member);
       if (stale) {
         builder.add(
             SUBJECT,
@@ -284,8 +279,7 @@ final class SwarmJoinPlanner {
 
   private static boolean hasOtherIdentity(PlanningInput input, NodeName node, SwarmNodeId id) {
     return input
-        .status(node)
-        .flatMap(status -> status.swarm().ifKnown())
+        .known(node, NodeStatus::swarm)
         .filter(membership -> hasOtherIdentity(membership, id))
         .isPresent();
   }

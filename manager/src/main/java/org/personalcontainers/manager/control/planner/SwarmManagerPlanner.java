@@ -14,6 +14,7 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
@@ -108,8 +109,7 @@ final class SwarmManagerPlanner {
 
   /** The swarm already lists the node as a manager; the node's own status is slightly older. */
   private boolean hasJoined(NodeName node) {
-    return currentManagers.stream()
-        .anyMatch(m -> m.hostname().equals(node) && m.state() != SwarmNode.State.DOWN);
+    return currentManagers.stream().anyMatch(m -> m.hostname().equals(node) && !m.isDown());
   }
 
   private static boolean holdsDockerLock(Step running) {
@@ -192,15 +192,14 @@ final class SwarmManagerPlanner {
                     instanceof NodeOutageSafetyCheck.Result.Safe)
         .min(
             Comparator.<SwarmNode, Boolean>comparing(manager -> !isRemovedOrSuperseded(manager))
-                .thenComparing(manager -> manager.state() != SwarmNode.State.DOWN));
+                .thenComparing(manager -> !manager.isDown()));
   }
 
   /**
    * After a forced new swarm, a lost manager cannot be demoted, and is a worker once it is down.
    */
   private boolean shouldDemote(SwarmNode manager) {
-    if (input.ledger().lostNodes().contains(manager.hostname())
-        && manager.state() != SwarmNode.State.DOWN) {
+    if (input.ledger().lostNodes().contains(manager.hostname()) && !manager.isDown()) {
       return false;
     }
     return isRolledBack(manager)
@@ -215,8 +214,7 @@ final class SwarmManagerPlanner {
    */
   private boolean isRolledBack(SwarmNode manager) {
     return input
-        .status(manager.hostname())
-        .flatMap(status -> status.swarm().ifKnown())
+        .known(manager.hostname(), NodeStatus::swarm)
         .filter(
             membership ->
                 membership instanceof SwarmMembership.RolledBack(var id, _)
@@ -233,8 +231,7 @@ final class SwarmManagerPlanner {
 
   private boolean isRemovedOrSuperseded(SwarmNode manager) {
     return input.isRemoved(manager.hostname())
-        || (manager.state() == SwarmNode.State.DOWN
-            && SwarmJoinPlanner.isSuperseded(input, manager));
+        || (manager.isDown() && SwarmJoinPlanner.isSuperseded(input, manager));
   }
 
   /** A removed node is never kept just to keep the number of managers odd. */
@@ -337,10 +334,8 @@ final class SwarmManagerPlanner {
 
   private void reportEven(int managers) {
     if (managers % 2 == 0 && desiredManagers.stream().noneMatch(this::isBeingDemoted)) {
-      builder.addWaiting(
-          SUBJECT,
-          new Reason.Prerequisite(
-              "one more node to become a manager, so that the number of managers is odd"));
+      builder.waitFor(
+          SUBJECT, "one more node to become a manager, so that the number of managers is odd");
     }
   }
 }

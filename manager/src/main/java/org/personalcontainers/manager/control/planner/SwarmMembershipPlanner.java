@@ -58,18 +58,16 @@ final class SwarmMembershipPlanner implements ResourcePlanner {
     initNode.ifPresentOrElse(
         node -> builder.add(SUBJECT, new WriteLedger(new LedgerEntry.SwarmPending(node))),
         () ->
-            builder.addWaiting(
+            builder.waitFor(
                 SUBJECT,
-                new Reason.Prerequisite(
-                    "a node that can create the swarm: it must be reachable and not already in a"
-                        + " swarm")));
+                "a node that can create the swarm: it must be reachable and not already in a"
+                    + " swarm"));
     input.statuses().values().forEach(status -> reportForeign(status, builder));
   }
 
   private static boolean isInNoSwarm(PlanningInput input, NodeName node) {
     return input
-        .status(node)
-        .flatMap(status -> status.swarm().ifKnown())
+        .known(node, NodeStatus::swarm)
         .filter(SwarmMembership.Inactive.class::isInstance)
         .isPresent();
   }

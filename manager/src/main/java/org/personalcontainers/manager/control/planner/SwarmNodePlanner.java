@@ -18,6 +18,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
@@ -46,18 +47,17 @@ final class SwarmNodePlanner implements ResourcePlanner {
   private static void awaitHostname(
       PlanningInput input, SwarmView view, NodeName node, PlanBuilder builder) {
     input
-        .status(node)
-        .flatMap(status -> status.swarm().ifKnown())
+        .known(node, NodeStatus::swarm)
         .filter(
             membership ->
                 membership instanceof SwarmMembership.Member member
                     && view.cluster().node(member.id()).isPresent())
         .ifPresent(
             _ ->
-                builder.addWaiting(
+                builder.waitFor(
                     PlanSubject.Kind.SWARM.unnamed(),
                     node,
-                    new Reason.Prerequisite("the swarm managers to receive the node's hostname")));
+                    "the swarm managers to receive the node's hostname"));
   }
 
   private static void planHeartbeat(PlanningInput input, SwarmView view, PlanBuilder builder) {
@@ -72,11 +72,9 @@ final class SwarmNodePlanner implements ResourcePlanner {
 
   private static void compare(
       PlanningInput input, SwarmView view, NodeSpec node, SwarmNode member, PlanBuilder builder) {
-    if (member.state() != SwarmNode.State.READY) {
-      builder.addWaiting(
-          PlanSubject.Kind.SWARM.unnamed(),
-          node.name(),
-          new Reason.Prerequisite("the swarm to report the node as ready"));
+    if (!member.isReady()) {
+      builder.waitFor(
+          PlanSubject.Kind.SWARM.unnamed(), node.name(), "the swarm to report the node as ready");
     }
     IpAddress address = address(input, node, member);
     if (!address.equals(node.address())) {
@@ -112,8 +110,7 @@ final class SwarmNodePlanner implements ResourcePlanner {
    */
   private static IpAddress address(PlanningInput input, NodeSpec node, SwarmNode member) {
     return input
-        .status(node.name())
-        .flatMap(status -> status.swarm().ifKnown())
+        .known(node.name(), NodeStatus::swarm)
         .filter(SwarmMembership.Member.class::isInstance)
         .map(SwarmMembership.Member.class::cast)
         .flatMap(SwarmMembership.Member::address)

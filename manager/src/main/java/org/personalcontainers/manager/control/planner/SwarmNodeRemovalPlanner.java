@@ -30,7 +30,7 @@ record SwarmNodeRemovalPlanner(PlanningInput input, SwarmView view, PlanBuilder 
   }
 
   private static boolean isUp(SwarmNode member) {
-    return member.state() != SwarmNode.State.DOWN;
+    return !member.isDown();
   }
 
   /**

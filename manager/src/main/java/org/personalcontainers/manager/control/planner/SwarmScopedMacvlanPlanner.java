@@ -67,10 +67,7 @@ record SwarmScopedMacvlanPlanner(SwarmView view, MacvlanNodeEligibility coverage
 
   private static Optional<MacvlanNodeConfig> configuration(
       SwarmNetwork.Macvlan network, NodeStatus status) {
-    return status
-        .networks()
-        .ifKnown()
-        .flatMap(networks -> Optional.ofNullable(networks.get(network.configuration())));
+    return status.networks().ifKnown().map(networks -> networks.get(network.configuration()));
   }
 
   /** Swarm accepts the network only from a manager that has its config-only network. */

@@ -10,10 +10,8 @@ import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanFormatter;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.manager.control.planner.Planner;
 
 /** Builds the API representation of plans. */
@@ -37,14 +35,7 @@ public final class PlanView {
 
   public static PlanResponse.Step step(int pass, Step step) {
 
-    return new PlanResponse.Step(pass, node(step), step.action(), step.impact());
-  }
-
-  private static Optional<NodeName> node(Step step) {
-    return switch (step.target()) {
-      case StepTarget.OnNode(NodeName node) -> Optional.of(node);
-      case StepTarget.OnCluster() -> Optional.empty();
-    };
+    return new PlanResponse.Step(pass, step.targetNode(), step.action(), step.impact());
   }
 
   public static List<PlanResponse.Wait> waits(Plan plan) {

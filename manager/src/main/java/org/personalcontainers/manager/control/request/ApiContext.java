@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.RecoveryResult;
@@ -51,7 +50,7 @@ public record ApiContext(
   }
 
   public static RunMode runMode(RequestContext apiRequest) {
-    return apiRequest.isSet(ApiParameters.DRY_RUN) ? RunMode.DRY_RUN : RunMode.APPLY;
+    return apiRequest.isDryRun() ? RunMode.DRY_RUN : RunMode.APPLY;
   }
 
   public ClusterState state() {
@@ -207,7 +206,7 @@ public record ApiContext(
                     ApiException.conflict(
                         "nothing to recover: this manager's data is up to date",
                         "to check the cluster, run: pcctl cluster status"));
-    if (runMode(apiRequest) == RunMode.APPLY) {
+    if (!apiRequest.isDryRun()) {
       switch (cluster.recover()) {
         case StoreResult.Committed done ->
             recordEvent(

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.control.request;
 
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiParameter;
+import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.manager.access.Caller;
 
 /** The caller and the options of an API request, independent of HTTP. */
@@ -29,6 +30,10 @@ public interface RequestContext {
   /** Returns whether a query parameter is present and true. */
   default boolean isSet(ApiParameter<Boolean> parameter) {
     return query(parameter).orElse(false);
+  }
+
+  default boolean isDryRun() {
+    return isSet(ApiParameters.DRY_RUN);
   }
 
   /** Returns the client's name as it is recorded in the history. */

@@ -131,7 +131,9 @@ final class BlockVolumeEvents {
     if (placement.isLost(node) || input.ledger().blocks().fenced().contains(node)) {
       return node + " was lost";
     }
-    if (Optional.ofNullable(input.spec().nodes().get(node))
+    if (input
+        .spec()
+        .node(node)
         .filter(spec -> spec.availability() != Availability.DRAIN)
         .isEmpty()) {
       return node + " was drained";

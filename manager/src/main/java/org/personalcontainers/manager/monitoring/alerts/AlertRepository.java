@@ -50,8 +50,7 @@ public record AlertRepository(SortedMap<DocumentName, StoredDocument> documents)
   }
 
   Optional<DocumentWrite> deleteFailure(AlertsSpec.Channel channel) {
-    return find(AlertFailure.name(channel))
-        .map(stored -> new DocumentWrite.Delete(stored.name(), stored.revision()));
+    return find(AlertFailure.name(channel)).map(StoredDocument::deletion);
   }
 
   private Optional<StoredDocument> find(DocumentName name) {

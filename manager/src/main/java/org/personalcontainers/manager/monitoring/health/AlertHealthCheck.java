@@ -3,7 +3,6 @@ package org.personalcontainers.manager.monitoring.health;
 import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.AlertsSpec;
 
 /** Reports alert channels that do not work. */
@@ -18,9 +17,8 @@ final class AlertHealthCheck implements HealthCheck {
       AlertFailure.find(alerts.get(), channel, input.documents())
           .ifPresent(
               error ->
-                  findings.add(
+                  findings.warning(
                       FindingCode.ALERT_DELIVERY_FAILED,
-                      Severity.WARNING,
                       EventSubject.Kind.ALERT.named(channel.label()),
                       "Deliveries to the %s channel have failed: %s."
                           .formatted(channel.label(), error),

@@ -10,7 +10,6 @@ import org.personalcontainers.core.api.BackupStatus;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -33,24 +32,21 @@ final class BackupHealthCheck implements HealthCheck {
       if (targets.stream()
           .flatMap(Optional::stream)
           .anyMatch(stack -> !StackCatalogue.INGRESS_STACKS.contains(stack))) {
-        findings.add(
+        findings.info(
             FindingCode.BACKUP_NOT_CONFIGURED,
-            Severity.INFO,
             EventSubject.CLUSTER,
             "The cluster has no backups. Replication does not protect against deletion, a bad update or fire.",
             "To set them up, run: pcctl backup init REPOSITORY");
       }
     } else if (spec.isPaused()) {
-      findings.add(
+      findings.warning(
           FindingCode.CLUSTER_PAUSED,
-          Severity.WARNING,
           EventSubject.CLUSTER,
           "This cluster was restored. It makes no backups, updates no images and sends no heartbeat.",
           "When the original cluster is gone, run: pcctl cluster resume");
     } else if (records.access(spec).isEmpty()) {
-      findings.add(
+      findings.warning(
           FindingCode.BACKUP_REPOSITORY_UNREACHABLE,
-          Severity.WARNING,
           EventSubject.CLUSTER,
           "The cluster has no password for the backup repository in cluster.yml.",
           "Run: pcctl backup init " + spec.backup().get().repository());
@@ -69,9 +65,8 @@ final class BackupHealthCheck implements HealthCheck {
           .filter(it -> backup.prune() && !it.unreachable())
           .ifPresent(
               failure ->
-                  findings.add(
+                  findings.warning(
                       FindingCode.BACKUP_FAILED,
-                      Severity.WARNING,
                       EventSubject.CLUSTER,
                       "Old backups could not be deleted: " + failure.message() + ".",
                       "Fix the cause. The next scheduled backup tries again."));
@@ -84,9 +79,8 @@ final class BackupHealthCheck implements HealthCheck {
                       .interruptedRestore(input.cluster().ledger(), name))
           .ifPresent(
               restore ->
-                  findings.add(
+                  findings.warning(
                       FindingCode.RESTORE_FAILED,
-                      Severity.WARNING,
                       subject(stack),
                       "Stack %s is stopped and has only a part of its data, because operation %s did not finish."
                           .formatted(stack.orElseThrow(), restore.id()),
@@ -110,16 +104,14 @@ final class BackupHealthCheck implements HealthCheck {
     BackupStatus.Result last = results.backup(stack);
     Optional<BackupStatus.Failure> failure = last.failure();
     if (failure.filter(BackupStatus.Failure::unreachable).isPresent()) {
-      findings.add(
+      findings.warning(
           FindingCode.BACKUP_REPOSITORY_UNREACHABLE,
-          Severity.WARNING,
           EventSubject.CLUSTER,
           "The backup repository cannot be used: " + failure.get().message() + ".",
           "Check the repository and its credentials, then run: pcctl backup run");
     } else if (failure.isPresent()) {
-      findings.add(
+      findings.warning(
           FindingCode.BACKUP_FAILED,
-          Severity.WARNING,
           subject(stack),
           "The last backup of %s failed: %s.".formatted(target, failure.get().message()),
           "Fix the cause, then run: pcctl backup run" + argument);
@@ -129,9 +121,8 @@ final class BackupHealthCheck implements HealthCheck {
         .filter(warnings -> !warnings.isEmpty())
         .ifPresent(
             warnings ->
-                findings.add(
+                findings.warning(
                     FindingCode.BACKUP_INCONSISTENT,
-                    Severity.WARNING,
                     subject(stack),
                     "The last backup of %s may have an unusable database: %s."
                         .formatted(target, warnings.getFirst()),
@@ -142,9 +133,8 @@ final class BackupHealthCheck implements HealthCheck {
             .map(BackupStatus.Success::at)
             .orElseGet(() -> deployed(input, stack))
             .isBefore(due)) {
-      findings.add(
+      findings.warning(
           FindingCode.BACKUP_TOO_OLD,
-          Severity.WARNING,
           subject(stack),
           last.success()
               .map(
@@ -160,9 +150,8 @@ final class BackupHealthCheck implements HealthCheck {
         .failure()
         .ifPresent(
             test ->
-                findings.add(
+                findings.warning(
                     FindingCode.RESTORE_TEST_FAILED,
-                    Severity.WARNING,
                     subject(stack),
                     "The last backup of %s could not be restored: %s."
                         .formatted(target, test.message()),

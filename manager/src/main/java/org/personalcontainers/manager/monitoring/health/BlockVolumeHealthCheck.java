@@ -55,9 +55,8 @@ final class BlockVolumeHealthCheck implements HealthCheck {
         .ioErrors()
         .forEach(
             (volume, node) ->
-                findings.add(
+                findings.warning(
                     FindingCode.BLOCK_VOLUME_IO_ERROR,
-                    Severity.WARNING,
                     subject(volume),
                     "Volume \"%s\" failed on %s within the last hour, so it is mounted again and its services restart."
                         .formatted(volume, node),
@@ -65,9 +64,8 @@ final class BlockVolumeHealthCheck implements HealthCheck {
                         .formatted(node)));
     for (NodeName node : ledger.fenced()) {
       if (input.cluster().status(node).isPresent()) {
-        findings.add(
+        findings.warning(
             FindingCode.NODE_FENCED,
-            Severity.WARNING,
             EventSubject.node(node),
             "%s is back, but cannot use the replicated volumes until its former block volumes are detached."
                 .formatted(node),
@@ -88,9 +86,8 @@ final class BlockVolumeHealthCheck implements HealthCheck {
     if (!existed && blocked.isEmpty()) {
       return;
     }
-    findings.add(
+    findings.critical(
         FindingCode.BLOCK_VOLUME_DETACHED,
-        Severity.CRITICAL,
         subject(volume),
         "Volume \"%s\" is not mounted, so stack %s cannot run %s%s."
             .formatted(

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.MachineStatus.ClockSync;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.control.request.NameListFormatter;
 
 /** Reports the nodes whose clocks differ from the clocks of most other nodes. */
@@ -52,8 +52,7 @@ final class ClockHealthCheck implements HealthCheck {
   private static boolean isSynchronized(HealthInput input, NodeName node) {
     return input
         .cluster()
-        .status(node)
-        .flatMap(status -> status.machine().ifKnown())
+        .known(node, NodeStatus::machine)
         .flatMap(machine -> machine.clock().ifKnown())
         .filter(ClockSync.SYNCHRONIZED::equals)
         .isPresent();
@@ -66,9 +65,8 @@ final class ClockHealthCheck implements HealthCheck {
     for (NodeClock clock : clocks) {
       if (!reference.agreesWith(clock)) {
         Duration skew = clock.offset().minus(reference.offset());
-        findings.add(
+        findings.warning(
             FindingCode.CLOCK_SKEW,
-            Severity.WARNING,
             EventSubject.node(clock.node()),
             "The clock of %s is %s %s %s. File times are wrong, and certificates may be rejected."
                 .formatted(

@@ -8,7 +8,6 @@ import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 
@@ -44,9 +43,8 @@ final class DeploymentHealthCheck implements HealthCheck {
             .orElse(failedUpdates);
     EventSubject subject = EventSubject.Kind.STACK.named(stack);
     if (status != HealthGate.Status.PENDING && !problems.isEmpty()) {
-      findings.add(
+      findings.warning(
           FindingCode.DEPLOYMENT_FAILED,
-          Severity.WARNING,
           subject,
           "The last deployment of stack %s failed: %s."
               .formatted(stack, Problem.describe(problems)),
@@ -56,9 +54,8 @@ final class DeploymentHealthCheck implements HealthCheck {
               : "Fix the cause and deploy again. To see the logs, run: pcctl stack logs " + stack);
     } else if (status == HealthGate.Status.PASSED && run.rollback().isPresent()) {
       HealthGate.Rollback rollback = run.rollback().get();
-      findings.add(
+      findings.info(
           FindingCode.DEPLOYMENT_ROLLED_BACK,
-          Severity.INFO,
           subject,
           "Stack %s was rolled back to revision %d, because revision %d failed: %s."
               .formatted(
@@ -71,12 +68,7 @@ final class DeploymentHealthCheck implements HealthCheck {
   /** Swarm can pause or roll back an update after the deployment has passed its health check. */
   private static List<Problem> failedUpdates(
       HealthInput input, StackName stack, DesiredStack.Running run) {
-    return input
-        .cluster()
-        .swarm()
-        .flatMap(view -> view.cluster().stacks().ifKnown())
-        .map(stacks -> stacks.get(stack))
-        .stream()
+    return input.cluster().observedStack(stack).stream()
         .flatMap(status -> status.failedUpdates(run).entrySet().stream())
         .map(
             service ->

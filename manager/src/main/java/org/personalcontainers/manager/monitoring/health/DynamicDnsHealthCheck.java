@@ -3,7 +3,6 @@ package org.personalcontainers.manager.monitoring.health;
 import org.personalcontainers.core.api.DynamicDnsStatus;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.status.DnsRecordState;
 import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
 
@@ -13,9 +12,8 @@ final class DynamicDnsHealthCheck implements HealthCheck {
   public void check(HealthInput input, FindingCollector findings) {
     DynamicDnsStatus status = DynamicDnsController.STATUS.read(input.documents());
     if (!status.errors().isEmpty()) {
-      findings.add(
+      findings.warning(
           FindingCode.DYNAMIC_DNS_FAILED,
-          Severity.WARNING,
           EventSubject.CLUSTER,
           "The DNS records may be outdated: " + String.join("; ", status.errors()) + ".",
           "Check the internet connection, and ingress.dynamic_dns and its secrets in cluster.yml.");
@@ -26,9 +24,8 @@ final class DynamicDnsHealthCheck implements HealthCheck {
         .reduce((list, next) -> list + ", " + next)
         .ifPresent(
             names ->
-                findings.add(
+                findings.info(
                     FindingCode.DNS_RECORD_NOT_OWNED,
-                    Severity.INFO,
                     EventSubject.CLUSTER,
                     "The cluster did not create the DNS records of %s, so it does not update them."
                         .formatted(names),

@@ -35,6 +35,33 @@ final class FindingCollector {
     }
   }
 
+  void critical(
+      FindingCode code,
+      EventSubject subject,
+      String message,
+      String remedy,
+      EventSubject... affected) {
+    add(code, Severity.CRITICAL, subject, message, remedy, affected);
+  }
+
+  void warning(
+      FindingCode code,
+      EventSubject subject,
+      String message,
+      String remedy,
+      EventSubject... affected) {
+    add(code, Severity.WARNING, subject, message, remedy, affected);
+  }
+
+  void info(
+      FindingCode code,
+      EventSubject subject,
+      String message,
+      String remedy,
+      EventSubject... affected) {
+    add(code, Severity.INFO, subject, message, remedy, affected);
+  }
+
   /** Adds a consequence to the message of the subject's first finding. */
   void appendToMessage(EventSubject subject, String sentence, EventSubject... affected) {
     findings.stream()

@@ -4,7 +4,6 @@ import java.util.List;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.manager.control.reconciler.InternalErrors;
 
 /** All health checks. Causes come before their consequences. */
@@ -69,9 +68,8 @@ final class HealthChecks {
       try {
         check.check(input, findings);
       } catch (RuntimeException e) {
-        findings.add(
+        findings.warning(
             FindingCode.HEALTH_UNKNOWN,
-            Severity.WARNING,
             EventSubject.CLUSTER,
             "%s failed: %s."
                 .formatted(check.getClass().getSimpleName(), InternalErrors.describe(e)),

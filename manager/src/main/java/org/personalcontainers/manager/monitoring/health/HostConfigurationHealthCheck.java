@@ -78,7 +78,7 @@ final class HostConfigurationHealthCheck implements HealthCheck {
       String remedy) {
     if (!nodes.isEmpty()) {
       String text = message.replace("%s", NameListFormatter.format(nodes));
-      findings.add(code, Severity.INFO, EventSubject.CLUSTER, text, remedy);
+      findings.info(code, EventSubject.CLUSTER, text, remedy);
     }
   }
 

@@ -2,7 +2,6 @@ package org.personalcontainers.manager.monitoring.health;
 
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -17,9 +16,8 @@ final class IdentityHealthCheck implements HealthCheck {
               instanceof Observation.Unreachable(_, _, var identity)
           && identity.orElse(null) instanceof Observation.IdentityProblem.UnknownKey(String key)
           && AdmissionRevocation.isAdmitted(input.documents(), node.name())) {
-        findings.add(
+        findings.warning(
             FindingCode.NODE_IDENTITY_LOST,
-            Severity.WARNING,
             EventSubject.node(node.name()),
             "The machine at %s has no certificate for node %s, so the cluster cannot manage it. Its identity was deleted, or it was reinstalled. Its key is %s."
                 .formatted(node.address(), node.name(), key),

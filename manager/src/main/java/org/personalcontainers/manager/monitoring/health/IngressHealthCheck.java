@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.InternalIngress;
@@ -32,9 +31,8 @@ final class IngressHealthCheck implements HealthCheck {
     internal.ifPresent(config -> checkListeners(config, input, findings));
     for (InternalIngressCheck.Mismatch mismatch :
         InternalIngressCheck.mismatches(input.cluster(), new StackRepository(input.documents()))) {
-      findings.add(
+      findings.warning(
           FindingCode.INGRESS_MISMATCH,
-          Severity.WARNING,
           EventSubject.Kind.STACK.named(mismatch.stack()),
           "Stack %s does not match cluster.yml: %s.%s"
               .formatted(
@@ -62,9 +60,8 @@ final class IngressHealthCheck implements HealthCheck {
           .flatMap(InternalIngressStatus::problem)
           .ifPresent(
               problem ->
-                  findings.add(
+                  findings.warning(
                       FindingCode.INTERNAL_INGRESS_UNAVAILABLE,
-                      Severity.WARNING,
                       EventSubject.node(status.node()),
                       "The internal entry point is unavailable on %s: cannot listen on %s: %s."
                           .formatted(status.node(), config, problem),
@@ -73,9 +70,8 @@ final class IngressHealthCheck implements HealthCheck {
     if (!listeners.isEmpty()
         && listeners.stream().allMatch(InternalIngressStatus.idle(config)::equals)
         && !findings.has(FindingCode.NODE_UNREACHABLE, FindingCode.QUORUM_LOST)) {
-      findings.add(
+      findings.warning(
           FindingCode.INTERNAL_INGRESS_UNAVAILABLE,
-          Severity.WARNING,
           EventSubject.CLUSTER,
           "The internal entry point is unavailable: no reachable ingress node has the address %s."
               .formatted(InternalIngress.format(config.addresses())),
@@ -92,20 +88,17 @@ final class IngressHealthCheck implements HealthCheck {
             .filter(cluster.spec().ingress()::isIngressNode)
             .allMatch(
                 node ->
-                    placement.isLost(node)
-                        || cluster.status(node).flatMap(it -> it.host().ifKnown()).isPresent());
+                    placement.isLost(node) || cluster.known(node, NodeStatus::host).isPresent());
     if (holders.size() > 1) {
-      findings.add(
+      findings.warning(
           FindingCode.VIP_CONFLICT,
-          Severity.WARNING,
           EventSubject.CLUSTER,
           "Several nodes hold the floating address %s, so connections to it can break: %s."
               .formatted(vip, NameListFormatter.format(holders)),
           "Allow VRRP (IP protocol 112) between the nodes in their firewalls.");
     } else if (holders.isEmpty() && isKnown) {
-      findings.add(
+      findings.warning(
           FindingCode.VIP_UNAVAILABLE,
-          Severity.WARNING,
           EventSubject.CLUSTER,
           "No node holds the floating address %s, so no site is reachable through it."
               .formatted(vip),

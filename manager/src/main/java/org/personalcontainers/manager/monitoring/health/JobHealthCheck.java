@@ -5,7 +5,6 @@ import org.personalcontainers.core.api.JobList;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.manager.workload.schedule.JobController;
 
 /** Reports scheduled jobs whose last run has not succeeded. */
@@ -31,9 +30,8 @@ final class JobHealthCheck implements HealthCheck {
                       && input.cluster().stacks().get(job.stack()) instanceof DesiredStack.Running)
           .ifPresent(
               run ->
-                  findings.add(
+                  findings.warning(
                       FindingCode.JOB_FAILED,
-                      Severity.WARNING,
                       EventSubject.Kind.SERVICE.named(job.stack() + "_" + job.service()),
                       "The last run of job %s in stack %s has not succeeded: %s."
                           .formatted(job.service(), job.stack(), run.message()),

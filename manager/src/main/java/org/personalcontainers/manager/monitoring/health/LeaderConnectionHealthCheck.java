@@ -3,7 +3,6 @@ package org.personalcontainers.manager.monitoring.health;
 import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 
 /** Reports that this manager is cut off from a leader that other managers still follow. */
@@ -18,9 +17,8 @@ final class LeaderConnectionHealthCheck implements HealthCheck {
     findings.markOutageExplained(leader.get());
     if (!findings.has(FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION)
         && !findings.has(EventSubject.node(input.self()), FindingCode.DISK_FULL)) {
-      findings.add(
+      findings.warning(
           FindingCode.MANAGER_UNREACHABLE,
-          Severity.WARNING,
           EventSubject.node(input.self()),
           "The manager on %s has no connection to the leader on %s, and shows only what it can observe itself."
               .formatted(input.self(), leader.get()),

@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.json.PendingUpdates;
 
 /** Reports pending updates and reboots, and replicas that share one node. */
@@ -18,25 +17,22 @@ final class MaintenanceHealthCheck implements HealthCheck {
     nodes(found, it -> it.packages() > 0)
         .ifPresent(
             nodes ->
-                findings.add(
+                findings.info(
                     FindingCode.UPDATES_AVAILABLE,
-                    Severity.INFO,
                     EventSubject.CLUSTER,
                     "Package updates are available for " + nodes + ".",
                     "To install them on one node at a time, run: pcctl cluster upgrade --os"));
     nodes(found, PendingUpdates::rebootRequired)
         .ifPresent(
             nodes ->
-                findings.add(
+                findings.info(
                     FindingCode.REBOOT_REQUIRED,
-                    Severity.INFO,
                     EventSubject.CLUSTER,
                     "Installed updates need a reboot of " + nodes + ".",
                     "Run: pcctl node reboot NODE"));
     for (String service : found.concentrated()) {
-      findings.add(
+      findings.info(
           FindingCode.REPLICAS_ON_ONE_NODE,
-          Severity.INFO,
           EventSubject.Kind.SERVICE.named(service),
           "All replicas of service %s are on one node, and would fail together.".formatted(service),
           "Check that every node can get its image, then run: pcctl cluster rebalance");

@@ -79,9 +79,8 @@ final class ManagerHealthCheck implements HealthCheck {
             ? ""
             : "To restore lost changes from the export, first run on %s: pcctl cluster recover. "
                 .formatted(node);
-    findings.add(
+    findings.warning(
         FindingCode.RAFT_LOG_DAMAGED,
-        Severity.WARNING,
         EventSubject.node(node),
         "The manager on %s found damage in its Raft log, so its disk may be failing. %s The damaged file and the last exported state are kept in %s."
             .formatted(node, recovery, DAMAGED),

@@ -6,7 +6,6 @@ import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.MachineHealth.Memory;
 import org.personalcontainers.core.health.MachineHealth.OomKills;
 import org.personalcontainers.core.health.MachineHealth.OomVictim;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 
 /** Reports nodes that are short of memory, and processes that the kernel killed for it. */
@@ -44,9 +43,8 @@ final class MemoryHealthCheck implements HealthCheck {
     boolean stalls = stalled >= STALLED_PERCENT;
     int limit = stalls ? LOW_WITH_STALLS_PERCENT : open ? RESOLVED_PERCENT : LOW_PERCENT;
     if (100 * memory.availableBytes() < limit * memory.totalBytes()) {
-      findings.add(
+      findings.warning(
           FindingCode.MEMORY_PRESSURE,
-          Severity.WARNING,
           EventSubject.node(node),
           "%s has only %s of %s of memory available.%s The kernel may kill processes."
               .formatted(
@@ -73,9 +71,8 @@ final class MemoryHealthCheck implements HealthCheck {
                                 ? "its container or unit reached its memory limit"
                                 : "the node had no memory left"))
             .orElse("");
-    findings.add(
+    findings.warning(
         FindingCode.OOM_KILL,
-        Severity.WARNING,
         EventSubject.node(node),
         "The kernel's OOM killer ended %s on %s.%s"
             .formatted(

@@ -18,10 +18,10 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NetworkHealth.Reachability;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.NodeStatus;
 
 /** Reports blocked ports, and running nodes that cannot reach each other. */
 final class NetworkHealthCheck implements HealthCheck {
@@ -75,9 +75,8 @@ final class NetworkHealthCheck implements HealthCheck {
   private static void checkUdpProbes(
       NodeName node, NetworkHealth network, FindingCollector findings) {
     if (!network.answersUdpProbes() && !network.peers().isEmpty()) {
-      findings.add(
+      findings.info(
           FindingCode.UDP_NOT_CHECKED,
-          Severity.INFO,
           EventSubject.node(node),
           "The agent on %s cannot answer UDP probes, so a blocked UDP port of that node is not detected."
               .formatted(node),
@@ -106,9 +105,8 @@ final class NetworkHealthCheck implements HealthCheck {
                       .thenComparing(Comparator.naturalOrder()))
               .orElseThrow();
       List<Link> own = broken.stream().filter(link -> link.involves(node)).toList();
-      findings.add(
+      findings.warning(
           FindingCode.NETWORK_PARTITION,
-          Severity.WARNING,
           EventSubject.node(node),
           "Connections between %s and %s fail on all ports, although the nodes are running.%s"
               .formatted(node, list(others(own, node)), direction(own)),
@@ -160,8 +158,7 @@ final class NetworkHealthCheck implements HealthCheck {
     IpAddress address = source.address();
     return input
         .cluster()
-        .status(link.to())
-        .flatMap(status -> status.host().ifKnown())
+        .known(link.to(), NodeStatus::host)
         .filter(
             host ->
                 !host.hosts().containsValue(address)
@@ -218,9 +215,8 @@ final class NetworkHealthCheck implements HealthCheck {
       EventSubject subject, String place, List<Blockage> blockages, FindingCollector findings) {
     List<String> rules =
         blockages.stream().map(blockage -> blockage.port().firewallRule()).distinct().toList();
-    findings.add(
+    findings.warning(
         FindingCode.PORT_BLOCKED,
-        Severity.WARNING,
         subject,
         blockages.stream().map(Blockage::text).limit(MAX_LISTED).collect(Collectors.joining(" ")),
         "Allow %s between all nodes. Check any router or cloud firewall, and run on %s: sudo nft list ruleset"

@@ -8,11 +8,9 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.NetworkHealth;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.manager.cluster.join.AdmissionRevocation;
 import org.personalcontainers.manager.cluster.join.RevocationList;
 import org.personalcontainers.manager.workload.stack.VolumePins;
@@ -34,9 +32,8 @@ final class NodeHealthCheck implements HealthCheck {
     for (NodeName node : nodes) {
       Optional<String> reason = observationError(node, input);
       if (reason.isPresent() && !isExplained(node, input, findings)) {
-        findings.add(
+        findings.warning(
             FindingCode.NODE_NOT_READY,
-            Severity.WARNING,
             EventSubject.node(node),
             "The agent on %s responds, but does not report its status: %s."
                 .formatted(node, reason.get()),
@@ -53,17 +50,15 @@ final class NodeHealthCheck implements HealthCheck {
         input.cluster().observations().get(node) instanceof Observation.Unreachable failed
             && failed.identity().isPresent();
     if (instructions.isEmpty() && !isRejected && isRunningWithoutAgent(node, input)) {
-      findings.add(
+      findings.warning(
           FindingCode.AGENT_UNRESPONSIVE,
-          Severity.WARNING,
           EventSubject.node(node),
           "Node %s is running, but its agent does not respond: %s. Its containers and bricks are not affected."
               .formatted(node, reason),
           "Run on %s: sudo systemctl restart personal-containers-agent".formatted(node));
     } else {
-      findings.add(
+      findings.warning(
           FindingCode.NODE_UNREACHABLE,
-          Severity.WARNING,
           EventSubject.node(node),
           "Node %s does not respond: %s.".formatted(node, reason),
           instructions.orElseGet(
@@ -93,8 +88,7 @@ final class NodeHealthCheck implements HealthCheck {
   static boolean isReadyInSwarm(NodeName node, PlanningInput cluster) {
     return cluster.swarm().stream()
         .flatMap(view -> view.cluster().nodes().values().stream())
-        .anyMatch(
-            member -> member.hostname().equals(node) && member.state() == SwarmNode.State.READY);
+        .anyMatch(member -> member.hostname().equals(node) && member.isReady());
   }
 
   private static String replacementAdvice(NodeName node, HealthInput input) {

@@ -8,7 +8,6 @@ import org.personalcontainers.core.api.VolumeList.MountState;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.ManagerHealth;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.monitoring.status.VolumeListBuilder;
@@ -57,9 +56,8 @@ final class QuorumHealthCheck implements HealthCheck {
                 .formatted(input.self(), quorum, total, unreachable)
             : "The manager on %s has no leader, although %d of %d managers are running.%s"
                 .formatted(input.self(), responding, total, unreachable);
-    findings.add(
+    findings.critical(
         FindingCode.QUORUM_LOST,
-        Severity.CRITICAL,
         EventSubject.CLUSTER,
         message + unavailableVolumes(input),
         responding < quorum ? restoreRemedy(input, missing) : electionRemedy(input));
@@ -75,9 +73,8 @@ final class QuorumHealthCheck implements HealthCheck {
   private static void reportFullDisks(
       List<NodeName> nodes, String details, FindingCollector findings) {
     String names = NameListFormatter.format(nodes);
-    findings.add(
+    findings.critical(
         FindingCode.QUORUM_LOST,
-        Severity.CRITICAL,
         EventSubject.CLUSTER,
         "The cluster has no leader and accepts no changes, because the system disk is full on %s.%s"
             .formatted(names, details),

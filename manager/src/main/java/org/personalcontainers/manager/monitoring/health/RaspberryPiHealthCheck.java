@@ -3,7 +3,6 @@ package org.personalcontainers.manager.monitoring.health;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.MachineHealth;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 
 /** Reports a weak power supply and an overheated CPU. */
@@ -28,9 +27,8 @@ final class RaspberryPiHealthCheck implements HealthCheck {
       HealthInput input, NodeName node, MachineHealth.RaspberryPi pi, FindingCollector findings) {
     EventSubject subject = EventSubject.node(node);
     if (pi.underVoltage()) {
-      findings.add(
+      findings.warning(
           FindingCode.UNDER_VOLTAGE,
-          Severity.WARNING,
           subject,
           "The supply voltage of %s dropped too low. This slows its CPU and can corrupt its disks."
               .formatted(node),
@@ -39,9 +37,8 @@ final class RaspberryPiHealthCheck implements HealthCheck {
     int celsius = pi.cpuCelsius().orElse(0);
     boolean open = input.isOpen(FindingCode.CPU_THROTTLED, subject);
     if (celsius >= (open ? RESOLVED_CELSIUS : THROTTLING_CELSIUS)) {
-      findings.add(
+      findings.warning(
           FindingCode.CPU_THROTTLED,
-          Severity.WARNING,
           subject,
           "The CPU of %s is at %d degrees Celsius. The firmware slows it down from %d degrees."
               .formatted(node, celsius, THROTTLING_CELSIUS),

@@ -265,9 +265,8 @@ final class ReconciliationHealthCheck implements HealthCheck {
   private static void addMissingReports(HealthInput input, FindingCollector findings) {
     for (NodeName node : input.cluster().statuses().keySet()) {
       if (input.health(node).isEmpty() && !findings.explainsOutageOf(node)) {
-        findings.add(
+        findings.warning(
             FindingCode.HEALTH_UNKNOWN,
-            Severity.WARNING,
             EventSubject.node(node),
             "The agent on %s does not report the health of its node.".formatted(node),
             "If it is older than the managers, upgrade it. Otherwise, run on %s: journalctl -u personal-containers-agent"
@@ -280,9 +279,8 @@ final class ReconciliationHealthCheck implements HealthCheck {
       NodeName node, String part, Optional<? extends Fact<?>> fact, FindingCollector findings) {
     if (fact.orElse(null) instanceof Fact.Unknown<?>(String reason)
         && !findings.explainsOutageOf(node)) {
-      findings.add(
+      findings.warning(
           FindingCode.HEALTH_UNKNOWN,
-          Severity.WARNING,
           EventSubject.node(node),
           "The agent on %s cannot check its %s: %s.".formatted(node, part, reason),
           "Look for disk errors. Run on %s: journalctl --dmesg --priority=err".formatted(node));

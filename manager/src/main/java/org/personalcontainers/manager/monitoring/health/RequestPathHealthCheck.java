@@ -3,7 +3,6 @@ package org.personalcontainers.manager.monitoring.health;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.transport.http.HttpProbe;
 
 /** Reports nodes whose ingress does not respond, and routes that fail although their tasks run. */
@@ -35,9 +34,8 @@ final class RequestPathHealthCheck implements HealthCheck {
       // A new leader continues an open finding after its first failed request.
       if (target instanceof ProbeTarget.Route route) {
         if (failure.isLasting() || input.isOpen(FindingCode.ROUTE_FAILING, service)) {
-          findings.add(
+          findings.warning(
               FindingCode.ROUTE_FAILING,
-              Severity.WARNING,
               service,
               "Service %s is running, but https://%s%s %s through the ingress on %s."
                   .formatted(
@@ -54,9 +52,8 @@ final class RequestPathHealthCheck implements HealthCheck {
               stack);
         }
       } else if (failure.isLasting() || input.isOpen(FindingCode.INGRESS_UNAVAILABLE, node)) {
-        findings.add(
+        findings.warning(
             FindingCode.INGRESS_UNAVAILABLE,
-            Severity.WARNING,
             node,
             "The ingress on %s does not respond on port 80 or 443, so no site is reachable through that node."
                 .formatted(failure.node()),

@@ -24,7 +24,6 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
-import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.manager.control.agents.IngressClient;
 import org.personalcontainers.manager.monitoring.health.ProbeTarget.Ingress;
 import org.personalcontainers.manager.monitoring.health.ProbeTarget.Route;
@@ -192,11 +191,7 @@ final class RequestPathProber {
                     cluster.spec().ingress().isIngressNode(node.name())
                         && node.availability() == Availability.ACTIVE)
             .filter(
-                node ->
-                    cluster
-                        .member(node.name())
-                        .filter(member -> member.state() != SwarmNode.State.DOWN)
-                        .isPresent())
+                node -> cluster.member(node.name()).filter(member -> !member.isDown()).isPresent())
             .toList();
     List<Source> sources = new ArrayList<>();
     cluster
@@ -228,9 +223,7 @@ final class RequestPathProber {
   /** Other checks report a service without tasks. An update restarts the ingress on each node. */
   private static boolean shouldWork(ProbeTarget target, PlanningInput cluster) {
     return cluster
-        .swarm()
-        .flatMap(view -> view.cluster().stacks().ifKnown())
-        .map(stacks -> stacks.get(target.stack()))
+        .observedStack(target.stack())
         .map(stack -> stack.services().get(target.service()))
         .filter(
             service ->

@@ -2,7 +2,6 @@ package org.personalcontainers.manager.monitoring.health;
 
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.node.Observation;
 
 /** Reports that an agent rejects this manager, as after a recovery without this node. */
@@ -17,9 +16,8 @@ final class RevokedManagerHealthCheck implements HealthCheck {
               if (observation instanceof Observation.Unreachable(_, _, var identity)
                   && identity.orElse(null) instanceof Observation.IdentityProblem.ManagerRevoked) {
                 findings.markOutageExplained(node);
-                findings.add(
+                findings.critical(
                     FindingCode.MANAGER_REVOKED,
-                    Severity.CRITICAL,
                     EventSubject.CLUSTER,
                     "Node %s has revoked the key of the manager on %s, so the cluster continues without %s. Changes and files written here do not reach it."
                         .formatted(node, input.self(), input.self()),

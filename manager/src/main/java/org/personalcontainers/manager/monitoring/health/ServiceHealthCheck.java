@@ -27,8 +27,7 @@ final class ServiceHealthCheck implements HealthCheck {
     if (findings.has(FindingCode.QUORUM_LOST)) {
       return;
     }
-    Optional<SortedMap<StackName, StackStatus>> stacks =
-        input.cluster().swarm().flatMap(view -> view.cluster().stacks().ifKnown());
+    Optional<SortedMap<StackName, StackStatus>> stacks = input.cluster().observedStacks();
     if (stacks.isEmpty()) {
       keepOpenFindings(input, findings);
       return;
@@ -226,9 +225,8 @@ final class ServiceHealthCheck implements HealthCheck {
                               localData(node)))
               .or(() -> service.error().map(error -> " Last error: " + error.message() + "."))
               .orElse("");
-      findings.add(
+      findings.warning(
           code,
-          Severity.WARNING,
           subject(),
           "Service %s %s.%s".formatted(name, problem, details),
           remedy,

@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -27,9 +26,8 @@ final class SwarmHealthCheck implements HealthCheck {
     boolean networkFails = findings.has(FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION);
     PlanningInput cluster = input.cluster();
     if (!cluster.areMembersKnown()) {
-      findings.add(
+      findings.critical(
           FindingCode.SWARM_UNAVAILABLE,
-          Severity.CRITICAL,
           EventSubject.CLUSTER,
           "No swarm manager reports a leader, so the swarm cannot start or move tasks."
               + cluster.statuses().keySet().stream()
@@ -48,9 +46,8 @@ final class SwarmHealthCheck implements HealthCheck {
         problem(cluster, node)
             .ifPresent(
                 message ->
-                    findings.add(
+                    findings.warning(
                         FindingCode.NODE_NOT_READY,
-                        Severity.WARNING,
                         subject,
                         message,
                         "Run on %s: %s".formatted(node, DOCKER_LOG)));
@@ -64,7 +61,7 @@ final class SwarmHealthCheck implements HealthCheck {
     }
     return cluster
         .member(node)
-        .filter(member -> member.state() == SwarmNode.State.DOWN)
+        .filter(SwarmNode::isDown)
         .map(
             _ ->
                 "Node %s responds, but the swarm reports it as Down and runs no tasks on it."

@@ -2,7 +2,6 @@ package org.personalcontainers.manager.monitoring.health;
 
 import java.util.List;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.status.Brick;
 
 /** Gives advice on volumes that work, but put data at risk. */
@@ -19,9 +18,8 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
       if (nodes >= NODES_FOR_REPLICATION
           && !isChanging
           && (volume.isLocal() || volume.bricks().size() == 1)) {
-        findings.add(
+        findings.info(
             FindingCode.VOLUME_NOT_REPLICATED,
-            Severity.INFO,
             volume.subject(),
             ("Volume \"%s\" is not replicated, although the cluster has %d nodes. Each file exists"
                     + " on only one node.")
@@ -31,9 +29,8 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
                 : "To replicate it, set replicas: 3 with: pcctl cluster edit");
       }
       if (nodes < NODES_FOR_REPLICATION && !volume.isLocal() && volume.bricks().size() == 1) {
-        findings.add(
+        findings.info(
             FindingCode.VOLUME_NOT_REPLICATED,
-            Severity.INFO,
             volume.subject(),
             "Volume \"%s\" has no redundancy. Its only copy is on %s."
                 .formatted(volume.name(), volume.bricks().getFirst().node()),
@@ -48,9 +45,8 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
               .map(path -> volume.spec().mount() + path)
               .toList();
       if (!databases.isEmpty()) {
-        findings.add(
+        findings.info(
             FindingCode.DATABASE_ON_SHARED_VOLUME,
-            Severity.INFO,
             volume.subject(),
             ("Shared volume \"%s\" contains SQLite or PostgreSQL data: %s. Databases are slow on"
                     + " GlusterFS and can be corrupted.")
@@ -69,9 +65,7 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
             .input()
             .cluster()
             .volume(volume.name())
-            .filter(
-                found ->
-                    found.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE))
+            .filter(found -> found.bricks().stream().allMatch(Brick::isOnline))
             .filter(
                 found ->
                     found
@@ -85,9 +79,8 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
         && !findings.has(
             FindingCode.QUORUM_LOST, FindingCode.NETWORK_PARTITION, FindingCode.PORT_BLOCKED)
         && findings.all().stream().noneMatch(finding -> finding.concerns(volume.subject()))) {
-      findings.add(
+      findings.info(
           FindingCode.HEAL_PENDING,
-          Severity.INFO,
           volume.subject(),
           "Volume \"%s\" may have files pending heal. ".formatted(volume.name()),
           "Before you power off a node, run: pcctl node safe NODE");

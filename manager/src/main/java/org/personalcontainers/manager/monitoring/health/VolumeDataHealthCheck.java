@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.health.StorageHealth.BrickHealth;
 import org.personalcontainers.core.health.StorageHealth.SplitBrain;
@@ -34,9 +33,8 @@ final class VolumeDataHealthCheck implements HealthCheck {
         splitBrain.firstPaths().isEmpty()
             ? ""
             : ": " + VolumeState.describePaths(splitBrain.firstPaths(), splitBrain.files());
-    findings.add(
+    findings.critical(
         FindingCode.VOLUME_SPLIT_BRAIN,
-        Severity.CRITICAL,
         volume.subject(),
         ("Volume \"%s\" has %s in split-brain%s. The bricks have conflicting copies, which Gluster"
                 + " cannot heal and applications cannot open.")
@@ -57,9 +55,8 @@ final class VolumeDataHealthCheck implements HealthCheck {
       }
     }
     if (!emptied.isEmpty()) {
-      findings.add(
+      findings.critical(
           FindingCode.BRICK_EMPTIED,
-          Severity.CRITICAL,
           volume.subject(),
           String.join(" ", sentences) + " Gluster does not restore them by itself.",
           remedy(volume, emptied),

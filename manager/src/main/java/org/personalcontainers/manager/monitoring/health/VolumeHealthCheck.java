@@ -26,9 +26,8 @@ final class VolumeHealthCheck implements HealthCheck {
     }
     for (VolumeState volume : VolumeState.all(input)) {
       if (volume.is(GlusterVolume.State.STOPPED)) {
-        findings.add(
+        findings.critical(
             FindingCode.VOLUME_UNAVAILABLE,
-            Severity.CRITICAL,
             volume.subject(),
             "Volume \"%s\" is stopped.".formatted(volume.name()),
             "The cluster starts it automatically. If this persists, run: pcctl cluster plan");
@@ -57,9 +56,8 @@ final class VolumeHealthCheck implements HealthCheck {
   /** It is reported even if the cause is, because one failed node alone is only a warning. */
   private static void addQuorumLoss(VolumeState volume, FindingCollector findings) {
     List<NodeName> down = nodesWithBrickDown(volume);
-    findings.add(
+    findings.critical(
         FindingCode.VOLUME_UNAVAILABLE,
-        Severity.CRITICAL,
         volume.subject(),
         "Volume \"%s\" cannot be read or written, because %d of its %d bricks are offline (on %s)."
             .formatted(volume.name(), down.size(), volume.bricks().size(), VolumeState.join(down)),
@@ -159,9 +157,8 @@ final class VolumeHealthCheck implements HealthCheck {
     boolean onlyHealing = problems.isEmpty();
     int backlog = unexplainedBacklog(volume, findings);
     if (backlog > 0 && onlyHealing && isStalled(volume)) {
-      findings.add(
+      findings.warning(
           FindingCode.HEAL_STALLED,
-          Severity.WARNING,
           volume.subject(),
           "Volume \"%s\" has %s pending heal, and healing makes no progress."
               .formatted(volume.name(), VolumeState.files(backlog)),
@@ -174,9 +171,8 @@ final class VolumeHealthCheck implements HealthCheck {
       problems.add(VolumeState.files(backlog) + (backlog == 1 ? " is" : " are") + " pending heal");
     }
     if (!problems.isEmpty()) {
-      findings.add(
+      findings.warning(
           FindingCode.VOLUME_DEGRADED,
-          Severity.WARNING,
           volume.subject(),
           "Volume \"%s\" is degraded: %s.".formatted(volume.name(), String.join("; ", problems)),
           onlyHealing

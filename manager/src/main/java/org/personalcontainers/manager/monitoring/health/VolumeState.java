@@ -15,6 +15,7 @@ import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.NodeStatus;
 
 /**
  * Combines what all nodes report about one volume.
@@ -97,8 +98,7 @@ record VolumeState(
   private boolean isDirectoryLost(BrickLocation brick) {
     return input
         .cluster()
-        .status(brick.node())
-        .flatMap(status -> status.bricks().ifKnown())
+        .known(brick.node(), NodeStatus::bricks)
         .filter(
             roots ->
                 Stream.ofNullable(roots.get(name()))

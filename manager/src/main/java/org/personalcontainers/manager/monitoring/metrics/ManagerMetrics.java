@@ -323,7 +323,7 @@ public final class ManagerMetrics implements RequestHandler {
 
   private static List<Row<?>> taskRows(PlanningInput input) {
     List<Row<?>> rows = new ArrayList<>();
-    var stacks = input.swarm().flatMap(swarm -> swarm.cluster().stacks().ifKnown());
+    var stacks = input.observedStacks();
     for (var stack : stacks.orElseGet(TreeMap::new).entrySet()) {
       for (var service : stack.getValue().services().entrySet()) {
         Tags tags = Tags.of("service", stack.getKey() + "_" + service.getKey());

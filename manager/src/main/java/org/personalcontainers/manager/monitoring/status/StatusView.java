@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.monitoring.status;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -164,6 +163,6 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
   }
 
   private static String hash(String text) {
-    return ContentHash.of(text.getBytes(StandardCharsets.UTF_8)).value().substring(0, 16);
+    return ContentHash.of(text).value().substring(0, 16);
   }
 }

@@ -127,7 +127,7 @@ public record BackupService(ApiContext context) {
                 ? old.orElseThrow().environment()
                 : given.environment(),
             old.map(RepositoryAccess::host).orElse(context.state().ledger().cluster().value()));
-    if (ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN) {
+    if (request.isDryRun()) {
       check(access);
       return new BackupMessages.Credentials(access.repository(), Optional.empty(), new TreeMap<>());
     }
@@ -354,7 +354,7 @@ public record BackupService(ApiContext context) {
           result.set(next.ledger());
           return new Proposal.Accepted(next);
         };
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       context.change(change);
     } else {
       change.apply(context.state());

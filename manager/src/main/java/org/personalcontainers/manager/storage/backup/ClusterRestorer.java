@@ -86,7 +86,7 @@ public record ClusterRestorer(ApiContext context) {
     ClusterSpec spec =
         SpecUpdater.parseSpec(ClusterYaml.print(merged.toBuilder().backup(paused).build()));
     List<BackupList.Item> backups = backups(all, own, manifest, warnings);
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       addDocuments(manifest.export().documents());
       configure(
           request,

@@ -64,7 +64,7 @@ public record DataDeletionService(ApiContext context) {
           "stack \"" + stack + "\" has no volume of its own",
           "to list volumes, run: pcctl volume ls");
     }
-    boolean dryRun = ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN;
+    boolean dryRun = request.isDryRun();
     return start(request, Optional.of(stack), copies, Optional.of(stack).filter(_ -> dryRun));
   }
 

@@ -258,8 +258,7 @@ public record VolumeMoveService(ApiContext context) {
     }
 
     private void addBlockStore() throws InterruptedException {
-      if (!input.spec().storage().hasBlockStore()
-          && ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+      if (!input.spec().storage().hasBlockStore() && !request.isDryRun()) {
         context.changeReadingStore(
             state ->
                 BlockStoreEditor.add(

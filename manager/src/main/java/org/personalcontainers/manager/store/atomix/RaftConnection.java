@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import org.personalcontainers.transport.acceptor.Sockets;
 
 /**
  * A connection to another member on which both sides can send requests. A reader and a writer
@@ -155,11 +156,7 @@ final class RaftConnection implements AutoCloseable {
   public void close() {
     closed = true;
     closedLatch.countDown();
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // The socket is no longer needed.
-    }
+    Sockets.closeQuietly(socket);
     unsent.add(new RaftFrame(RaftFrame.Kind.FAILURE, 0, "", new byte[0]));
     pending
         .values()

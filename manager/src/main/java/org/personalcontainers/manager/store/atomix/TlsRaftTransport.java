@@ -24,6 +24,7 @@ import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.transport.acceptor.MutualTlsAcceptor;
 import org.personalcontainers.transport.acceptor.SocketDeadline;
+import org.personalcontainers.transport.acceptor.Sockets;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
@@ -143,7 +144,7 @@ public final class TlsRaftTransport implements RaftTransport {
     boolean memberRemoved = !addresses.keySet().containsAll(known.keySet());
     known = Map.copyOf(addresses);
     if (memberRemoved) {
-      inbound.forEach(TlsRaftTransport::close);
+      inbound.forEach(Sockets::closeQuietly);
       outbound.forEach(
           (member, existing) -> {
             if (!known.containsKey(member)) {
@@ -164,7 +165,7 @@ public final class TlsRaftTransport implements RaftTransport {
         if (connectionPermits.tryAcquire()) {
           threads.execute(() -> serveConnection(socket));
         } else {
-          close(socket);
+          Sockets.closeQuietly(socket);
         }
       } catch (IOException e) {
         // The acceptor is closed, and so is the server socket.
@@ -235,7 +236,7 @@ public final class TlsRaftTransport implements RaftTransport {
       connection.start();
       return connection;
     } catch (IOException | RuntimeException e) {
-      close(socket);
+      Sockets.closeQuietly(socket);
       throw new IllegalStateException(
           "member %s is unreachable at %s: %s".formatted(member, address, e.getMessage()), e);
     }
@@ -277,24 +278,12 @@ public final class TlsRaftTransport implements RaftTransport {
         && actual.fingerprint().value().startsWith(expected.fingerprint());
   }
 
-  private static void close(Socket socket) {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // The socket is no longer needed.
-    }
-  }
-
   @Override
   public void close() {
     acceptor.close();
-    try {
-      serverSocket.close();
-    } catch (IOException e) {
-      // The socket accepts no more connections.
-    }
+    Sockets.closeQuietly(serverSocket);
     acceptor.awaitStopped();
-    inbound.forEach(TlsRaftTransport::close);
+    inbound.forEach(Sockets::closeQuietly);
     outbound.values().forEach(Outbound::close);
     threads.shutdown();
   }

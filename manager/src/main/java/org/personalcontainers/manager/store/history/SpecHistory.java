@@ -89,9 +89,7 @@ public record SpecHistory(SortedMap<DocumentName, StoredDocument> documents) {
       writes.add(put(initialRevision(state, next.at())));
     }
     writes.add(put(new RevisionList.Revision(next, yaml, LineDiff.of(yaml(state), yaml))));
-    oldest(next.revision())
-        .map(oldest -> new DocumentWrite.Delete(oldest.name(), oldest.revision()))
-        .ifPresent(writes::add);
+    oldest(next.revision()).map(StoredDocument::deletion).ifPresent(writes::add);
     return writes;
   }
 

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.workload.certificates;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -93,7 +92,7 @@ public final class CertificateSchedule {
   }
 
   private static Duration jitter(Duration range, String seed) {
-    String hash = ContentHash.of(seed.getBytes(StandardCharsets.UTF_8)).value();
+    String hash = ContentHash.of(seed).value();
     long part = Long.parseLong(hash.substring(0, 4), 16);
     return range.multipliedBy(part).dividedBy(JITTER_STEPS);
   }

@@ -13,6 +13,7 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.NodeStatus;
 
 /**
  * Builds the API representation of the certificates.
@@ -96,8 +97,7 @@ public record CertificateView(
 
   private boolean hasCurrentBundle(NodeName node) {
     return input
-        .status(node)
-        .flatMap(status -> status.host().ifKnown())
+        .known(node, NodeStatus::host)
         .flatMap(HostStatus::certificates)
         .equals(Optional.of(repository.bundle().content()));
   }

@@ -18,6 +18,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.control.request.ApiException;
 
 /**
@@ -108,8 +109,7 @@ public record FixedAddressCheck(ClusterSpec spec, PlanningInput input) {
         node.address().isIpv4() ? node.address().value().replaceFirst("\\d+$", "") : "192.168.1.";
     String parent =
         input
-            .status(node.name())
-            .flatMap(status -> status.machine().ifKnown())
+            .known(node.name(), NodeStatus::machine)
             .map(machine -> machine.addresses().get(node.address()))
             .orElse("eth0");
     return check

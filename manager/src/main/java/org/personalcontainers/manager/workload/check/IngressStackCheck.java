@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.HaproxyRouteParser;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
@@ -35,12 +33,7 @@ public final class IngressStackCheck {
   public static List<String> haproxyWarnings(SortedMap<StackName, RenderedStack> stacks) {
     List<String> warnings = new ArrayList<>();
     stacks.forEach(
-        (name, stack) -> {
-          if (ComposeYaml.parse("stack", stack.compose(), VariableValues.NONE)
-              instanceof ComposeParseResult.Parsed(var file, var _)) {
-            file.services().values().forEach(service -> check(name, service, warnings));
-          }
-        });
+        (name, stack) -> ComposeYaml.services(stack).forEach(it -> check(name, it, warnings)));
     return warnings;
   }
 

@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ServiceMount;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -15,11 +13,7 @@ import org.personalcontainers.manager.workload.stack.StackRevision;
 public record RetainedDataWarnings(ClusterSpec spec) {
   /** Returns one warning, or none if the stack has no data. */
   public List<String> of(StackRevision revision) {
-    return switch (ComposeYaml.parse(
-        revision.file(), revision.stack().compose(), VariableValues.NONE)) {
-      case ComposeParseResult.Parsed(ComposeFile file, var _) -> warnings(file);
-      case ComposeParseResult.Invalid _ -> List.of();
-    };
+    return ComposeYaml.parse(revision.stack()).map(this::warnings).orElse(List.of());
   }
 
   private List<String> warnings(ComposeFile file) {

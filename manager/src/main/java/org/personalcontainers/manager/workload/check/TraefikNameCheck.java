@@ -11,11 +11,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.StackName;
@@ -136,11 +134,7 @@ public record TraefikNameCheck(
 
   /** Groups the labels by router, service or middleware name. */
   private static SortedMap<String, SortedSet<String>> labelsByName(RenderedStack stack) {
-    return switch (ComposeYaml.parse("stack", stack.compose(), VariableValues.NONE)) {
-      case ComposeParseResult.Parsed(ComposeFile file, var _) -> labelsByName(file);
-      // A file rendered by an older version may no longer parse. The stack keeps running.
-      case ComposeParseResult.Invalid _ -> new TreeMap<>();
-    };
+    return ComposeYaml.parse(stack).map(TraefikNameCheck::labelsByName).orElseGet(TreeMap::new);
   }
 
   private static SortedMap<String, SortedSet<String>> labelsByName(ComposeFile file) {

@@ -8,9 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -89,14 +87,9 @@ record TraefikRuleCheck(SortedMap<StackName, RenderedStack> others) {
   }
 
   private static List<Router> routers(RenderedStack stack) {
-    return switch (ComposeYaml.parse("stack", stack.compose(), VariableValues.NONE)) {
-      case ComposeParseResult.Parsed(var file, var _) ->
-          file.services().values().stream()
-              .flatMap(service -> routers(service.metadata().deployLabels()))
-              .toList();
-      // A file rendered by an older version may no longer parse. The stack keeps running.
-      case ComposeParseResult.Invalid _ -> List.of();
-    };
+    return ComposeYaml.services(stack)
+        .flatMap(service -> routers(service.metadata().deployLabels()))
+        .toList();
   }
 
   private static Stream<Router> routers(SortedMap<String, String> labels) {

@@ -254,7 +254,7 @@ public record VolumePlacement(
   }
 
   private static boolean isSchedulable(SwarmNode member) {
-    return member.state() == SwarmNode.State.READY && member.availability() == Availability.ACTIVE;
+    return member.isReady() && member.availability() == Availability.ACTIVE;
   }
 
   /** Without a shared volume, a stack's directories are created on the node that deploys it. */

@@ -2,7 +2,6 @@ package org.personalcontainers.manager.workload.deploy;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.Catalogue;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NoBody;
@@ -87,7 +86,7 @@ public record AddedCatalogue(ApiContext context) {
   }
 
   private NoBody write(RequestContext request, StackName name, String verb, DocumentWrite write) {
-    if (!request.isSet(ApiParameters.DRY_RUN)) {
+    if (!request.isDryRun()) {
       context.write(write);
       context.recordEvent(
           request,

@@ -38,6 +38,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.status.MachineStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.Attribution;
 import org.personalcontainers.manager.control.request.NameListFormatter;
@@ -197,13 +198,7 @@ public record DeployRequestParser(
       Function<MachineStatus, Optional<Boolean>> feature, Optional<Boolean> value) {
     PlanningInput input = placement.input();
     return input.spec().nodes().keySet().stream()
-        .filter(
-            node ->
-                input
-                    .status(node)
-                    .flatMap(status -> status.machine().ifKnown())
-                    .flatMap(feature)
-                    .equals(value))
+        .filter(node -> input.known(node, NodeStatus::machine).flatMap(feature).equals(value))
         .toList();
   }
 

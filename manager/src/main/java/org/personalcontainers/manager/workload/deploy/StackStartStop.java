@@ -138,7 +138,7 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
       List<DeployStackResult.Service> services,
       RequestContext apiRequest)
       throws InterruptedException {
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+    if (apiRequest.isDryRun()) {
       return result(Outcome.DRY_RUN, content, services);
     }
     var previous = updater.lookup().desired();

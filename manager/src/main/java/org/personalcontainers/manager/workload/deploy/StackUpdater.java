@@ -131,7 +131,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     check.accept(revision);
     List<MountStorage> storage =
         new MountStorageView(context.planningInput(context.state()), name).of(revision);
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+    if (apiRequest.isDryRun()) {
       return submit(revision, warnings, apiRequest)
           .withMounts(parsed.mounts())
           .withStorage(storage);
@@ -249,7 +249,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       List<String> warnings,
       RequestContext apiRequest)
       throws InterruptedException {
-    return files.isEmpty() || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN
+    return files.isEmpty() || apiRequest.isDryRun()
         ? submit(revision, warnings, apiRequest)
         : new StackFileWriter(context)
             .commitWith(files, () -> submit(revision, warnings, apiRequest));
@@ -394,7 +394,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                             .variables()
                             .equals(revision.specSettings().variables()))
                 .isEmpty();
-    if (same || ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+    if (same || apiRequest.isDryRun()) {
       Outcome outcome = same ? Outcome.UNCHANGED : Outcome.DRY_RUN;
       return new DeployStackResult(
           name, outcome, desired.content(), services, warnings, diff(revision));
@@ -600,7 +600,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     if (!passwords.isEmpty()) {
       warnings.add("the stack's passwords are kept too, so that a new deployment can use the data");
     }
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+    if (apiRequest.isDryRun()) {
       return new DeployStackResult(name, Outcome.DRY_RUN, content, services, warnings);
     }
     context.changeReadingStore(

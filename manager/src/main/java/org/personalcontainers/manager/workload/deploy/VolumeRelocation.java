@@ -103,10 +103,7 @@ public record VolumeRelocation(
   }
 
   private Optional<StackStatus> observed(StackName stack) {
-    return input
-        .swarm()
-        .flatMap(view -> view.cluster().stacks().ifKnown())
-        .map(all -> all.get(stack));
+    return input.observedStack(stack);
   }
 
   private void check(StackRevision current, String volume, VolumeLocation location) {

@@ -101,7 +101,7 @@ public final class ExecRelay {
     return out -> {
       ExecEvent.Writer writer = new ExecEvent.Writer(out);
       writer.write(task);
-      if (ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN) {
+      if (request.isDryRun()) {
         return;
       }
       try (BoundedHttpClient agent = context.agents().connect(node)) {

@@ -8,13 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.spec.StackName;
@@ -41,16 +38,9 @@ record HealthCriteria(
             revision ->
                 repository
                     .resolveSecrets(stack, revision)
-                    .flatMap(resolved -> parse(resolved.stack()))
+                    .flatMap(resolved -> ComposeYaml.parse(resolved.stack()))
                     .map(file -> of(revision, file, fallback)))
         .orElse(NONE);
-  }
-
-  private static Optional<ComposeFile> parse(RenderedStack stack) {
-    return ComposeYaml.parse("stack", stack.compose(), VariableValues.NONE)
-            instanceof ComposeParseResult.Parsed(var file, var _)
-        ? Optional.of(file)
-        : Optional.empty();
   }
 
   private static HealthCriteria of(

@@ -57,7 +57,7 @@ public record BindSourceUploads(ApiContext context) {
     HostPath path = LocalBindPlan.target(context.state().spec(), stack, piece.source());
     StackAuthorizer.of(context, apiRequest).checkUpload(stack, path);
     new StackOwnership(context, stack).claim(apiRequest, this);
-    boolean dryRun = ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN;
+    boolean dryRun = apiRequest.isDryRun();
     UploadResult result = send(path, dryRun ? Optional.empty() : Optional.of(piece));
     if (result.state() == UploadState.UPLOADED) {
       context.recordEvent(

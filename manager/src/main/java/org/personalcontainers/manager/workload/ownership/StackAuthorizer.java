@@ -86,7 +86,7 @@ public record StackAuthorizer(
         stacks,
         StackOwnership.read(stacks.documents()),
         state.ledger().swarm() instanceof SwarmRecord.Created
-            ? input.swarm().flatMap(swarm -> swarm.cluster().stacks().ifKnown())
+            ? input.observedStacks()
             : Optional.of(Collections.emptySortedMap()));
   }
 

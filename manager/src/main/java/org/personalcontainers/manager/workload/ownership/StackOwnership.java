@@ -64,7 +64,7 @@ public record StackOwnership(ApiContext context, StackName name) {
       throws InterruptedException {
     context.lastPass();
     check(owner, request);
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       context.changeReadingStore(
           state -> {
             check(owner, request);

@@ -57,7 +57,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
     checkQuota(stored, record);
     SecretRollout preview = SecretRollout.of(context, context.state(), name, record);
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+    if (apiRequest.isDryRun()) {
       return preview.toResponse(Outcome.DRY_RUN);
     }
     preview
@@ -203,7 +203,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
     authorize(apiRequest);
     checkUnused(context.state());
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.APPLY) {
+    if (!apiRequest.isDryRun()) {
       context.changeReadingStore(this::removal);
     }
   }

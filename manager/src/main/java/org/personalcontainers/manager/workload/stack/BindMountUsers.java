@@ -3,13 +3,10 @@ package org.personalcontainers.manager.workload.stack;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.HostPath;
 
@@ -19,16 +16,12 @@ public final class BindMountUsers {
 
   /** Returns the services of a stack that bind-mount one of the directories or a path in it. */
   public static List<ServiceName> in(RenderedStack stack, Collection<HostPath> directories) {
-    return ComposeYaml.parse("stack", stack.compose(), VariableValues.NONE)
-            instanceof ComposeParseResult.Parsed(ComposeFile file, var _)
-        ? file.services().values().stream()
-            .filter(
-                service ->
-                    service.resources().mounts().stream()
-                        .anyMatch(mount -> isIn(mount, directories)))
-            .map(ComposeService::name)
-            .toList()
-        : List.of();
+    return ComposeYaml.services(stack)
+        .filter(
+            service ->
+                service.resources().mounts().stream().anyMatch(mount -> isIn(mount, directories)))
+        .map(ComposeService::name)
+        .toList();
   }
 
   private static boolean isIn(ServiceMount mount, Collection<HostPath> directories) {

@@ -62,10 +62,7 @@ public record FallbackRevisions(SortedMap<StackName, Fallback> all) {
   }
 
   private static SortedMap<StackName, StackStatus> observedStacks(PlanningInput input) {
-    return input
-        .swarm()
-        .flatMap(view -> view.cluster().stacks().ifKnown())
-        .orElseGet(Collections::emptySortedMap);
+    return input.observedStacks().orElseGet(Collections::emptySortedMap);
   }
 
   private static boolean isRolledOut(StackStatus running, DesiredStack.Running run) {

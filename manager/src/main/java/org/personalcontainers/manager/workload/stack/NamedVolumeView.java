@@ -79,12 +79,7 @@ public record NamedVolumeView(ApiContext context) {
           .map(volume -> volume.bricks().subList(0, volume.bricks().size() - volume.arbiters()))
           .map(
               bricks ->
-                  new Copies(
-                      bricks.size(),
-                      (int)
-                          bricks.stream()
-                              .filter(brick -> brick.state() == Brick.State.ONLINE)
-                              .count()))
+                  new Copies(bricks.size(), (int) bricks.stream().filter(Brick::isOnline).count()))
           .orElse(new Copies(spec.map(VolumeSpec::replicas).orElse(1), 0));
     }
   }

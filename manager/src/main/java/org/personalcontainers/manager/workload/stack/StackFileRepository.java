@@ -102,7 +102,7 @@ public record StackFileRepository(SortedMap<DocumentName, StoredDocument> docume
     }
     return stored()
         .filter(document -> !used.contains(document.name()))
-        .<DocumentWrite>map(old -> new DocumentWrite.Delete(old.name(), old.revision()))
+        .<DocumentWrite>map(StoredDocument::deletion)
         .toList();
   }
 

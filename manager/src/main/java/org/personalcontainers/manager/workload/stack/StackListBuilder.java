@@ -32,7 +32,6 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
-import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
@@ -374,10 +373,7 @@ public record StackListBuilder(
             volume ->
                 input.swarm().stream()
                     .flatMap(view -> view.cluster().nodes().values().stream())
-                    .noneMatch(
-                        node ->
-                            node.state() == SwarmNode.State.READY
-                                && node.labels().containsKey(volume.label())))
+                    .noneMatch(node -> node.isReady() && node.labels().containsKey(volume.label())))
         .findFirst()
         .map(
             volume ->

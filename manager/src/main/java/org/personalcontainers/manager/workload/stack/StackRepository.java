@@ -345,8 +345,7 @@ public record StackRepository(
   }
 
   private Optional<DocumentWrite> delete(DocumentName name) {
-    return Optional.ofNullable(documents.get(name))
-        .map(old -> new DocumentWrite.Delete(old.name(), old.revision()));
+    return Optional.ofNullable(documents.get(name)).map(StoredDocument::deletion);
   }
 
   /** Deletes all revisions except the given ones, oldest first. */
@@ -361,9 +360,7 @@ public record StackRepository(
   /** Deletes all revisions of the stack. */
   public List<DocumentWrite> deleteRevisions(StackName stack) {
     return Stream.concat(
-            documents(stack).stream()
-                .map(old -> new DocumentWrite.Delete(old.name(), old.revision())),
-            deletePending(stack).stream())
+            documents(stack).stream().map(StoredDocument::deletion), deletePending(stack).stream())
         .toList();
   }
 }

@@ -165,7 +165,7 @@ public record StackRevision(
         file,
         app,
         text,
-        new RenderedStack(plain ? original() : result.compose(), stack.configs(), stack.secrets()),
+        stack.withCompose(plain ? original() : result.compose()),
         result.services(),
         secrets,
         variables,

@@ -111,7 +111,7 @@ public record StackStateLookup(ApiContext context, StackName name) {
   }
 
   public Optional<StackStatus> observed() {
-    return observedStacks().flatMap(all -> Optional.ofNullable(all.get(name)));
+    return observedStacks().map(all -> all.get(name));
   }
 
   /**
