@@ -46,8 +46,7 @@ record DomainRoutingCheck(DomainName name, DomainResolution resolution) {
     if (resolution instanceof DomainResolution.NoAddress) {
       return noAddressProblem();
     }
-    ChallengeProbe probe =
-        new ChallengeProbe(name, ChallengeProbe.HTTP_PORT, ChallengeProbe.DEFAULT_TIMEOUT);
+    var probe = new ChallengeProbe(name, ChallengeProbe.HTTP_PORT, ChallengeProbe.DEFAULT_TIMEOUT);
     Optional<String> problem = findMisrouting(nodes, probe);
     for (int attempt = 1; attempt < ATTEMPTS && problem.isPresent(); attempt++) {
       Thread.sleep(RETRY_DELAY);
@@ -126,11 +125,8 @@ record DomainRoutingCheck(DomainName name, DomainResolution resolution) {
     for (InetAddress address : unreachable) {
       (isConclusive(address, nodes) && !anyMatched ? errors : warnings)
           .add(
-              describe(address)
-                  + "nothing responds on port "
-                  + ChallengeProbe.HTTP_PORT
-                  + ": "
-                  + reason);
+              "%snothing responds on port %s: %s"
+                  .formatted(describe(address), ChallengeProbe.HTTP_PORT, reason));
     }
     return toResult(errors, warnings);
   }

@@ -340,8 +340,7 @@ public final class Agent implements AutoCloseable {
             gluster,
             () -> poller.latest().map(snapshot -> snapshot.observation().status()),
             this::wake);
-    ManagerHealthProbe manager =
-        new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket()));
+    var manager = new ManagerHealthProbe(BoundedHttpClient.unix(paths.managerSocket()));
     return AgentRoute.of(
         AgentEndpoints.GET_HEALTH,
         _ ->

@@ -98,8 +98,7 @@ final class BackupJobs {
             .toList();
     BackupManifest.Export export = export(job);
     Path directory = Files.createDirectories(Path.of(JobFiles.secrets(id), "manifest"));
-    BackupManifest manifest =
-        new BackupManifest(job.stack(), job.revision(), job.images(), parts, export);
+    var manifest = new BackupManifest(job.stack(), job.revision(), job.images(), parts, export);
     Files.writeString(
         Path.of(directory + BackupManifest.FILE),
         JsonCodec.stored(BackupManifest.class).writePretty(manifest));

@@ -224,8 +224,7 @@ public final class Restic {
 
   private void runOnce(Path directory, List<String> arguments, OutputReader reader)
       throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(Stream.concat(command.stream(), arguments.stream()).toList());
+    var builder = new ProcessBuilder(Stream.concat(command.stream(), arguments.stream()).toList());
     builder.directory(directory.toFile()).environment().putAll(environment);
     Process process = builder.start();
     process.getOutputStream().close();

@@ -172,10 +172,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
 
   private boolean consistsOf(
       GlusterVolume volume, List<BrickLocation> locations, GlusterPool pool) {
-    if (volume.bricks().size() != locations.size()) {
-      return false;
-    }
-    return locations.stream().allMatch(location -> brickAt(volume, location, pool).isPresent());
+    return volume.bricks().size() == locations.size()
+        && locations.stream().allMatch(location -> brickAt(volume, location, pool).isPresent());
   }
 
   private Optional<Brick> brickAt(GlusterVolume volume, BrickLocation location, GlusterPool pool) {
@@ -252,11 +250,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
             GlusterPoolStepExecutor::isEmpty,
             () -> StepResults.from(gluster.delete(step.volume())))
         : StepResults.stale(
-            "brick "
-                + step.emptyBrick().path()
-                + " is on node "
-                + step.emptyBrick().node()
-                + ", not on this node");
+            "brick %s is on node %s, not on this node"
+                .formatted(step.emptyBrick().path(), step.emptyBrick().node()));
   }
 
   /** Checks only the bricks on this node. Gluster checks the others on their own nodes. */
@@ -349,10 +344,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     }
     if (hasNew || !hasOld) {
       return StepResults.stale(
-          "volume "
-              + step.volume()
-              + " does not have the expected bricks for replacing "
-              + step.oldBrick().path());
+          "volume %s does not have the expected bricks for replacing %s"
+              .formatted(step.volume(), step.oldBrick().path()));
     }
     StepAction replaceBrick =
         () ->

@@ -53,10 +53,8 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
             pool.self().equals(step.expected())
                 ? resetIfVolumesMatch(step)
                 : StepResults.stale(
-                    "this node has Gluster peer ID "
-                        + pool.self()
-                        + ", expected "
-                        + step.expected()));
+                    "this node has Gluster peer ID %s, expected %s"
+                        .formatted(pool.self(), step.expected())));
   }
 
   private StepResult resetIfVolumesMatch(StorageStep.ResetPeer step) {

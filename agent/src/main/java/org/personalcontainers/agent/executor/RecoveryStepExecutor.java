@@ -27,10 +27,8 @@ record RecoveryStepExecutor(DockerDaemon docker, GlusterDaemon gluster) {
             pool.self().equals(step.peer().get())
                 ? resetAll()
                 : StepResults.stale(
-                    "this node has Gluster peer ID "
-                        + pool.self()
-                        + ", expected "
-                        + step.peer().get()));
+                    "this node has Gluster peer ID %s, expected %s"
+                        .formatted(pool.self(), step.peer().get())));
   }
 
   /**

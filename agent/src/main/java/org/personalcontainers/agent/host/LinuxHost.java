@@ -114,8 +114,7 @@ public final class LinuxHost implements HostSystem {
     this.internalIngress = new InternalIngressForwarder(files, runner);
     this.keepalived = new KeepalivedUnit(files, runner);
     this.firewallFact = new CachedFact<>(cacheTtl, System::nanoTime, () -> toFact(firewall::read));
-    MachineInspector inspector =
-        new MachineInspector(files, new MacvlanParentInterfaces(files, runner));
+    var inspector = new MachineInspector(files, new MacvlanParentInterfaces(files, runner));
     this.machine =
         new CachedFact<>(
             MACHINE_CACHE_TTL,

@@ -38,10 +38,8 @@ public final class RevokedKeysFile {
               .orElse(RevokedKeys.NONE);
     } catch (IOException | IllegalArgumentException e) {
       log.accept(
-          "cannot read "
-              + path
-              + "; no key is treated as revoked until the leader sends the list: "
-              + IoErrorText.of(e));
+          "cannot read %s; no key is treated as revoked until the leader sends the list: %s"
+              .formatted(path, IoErrorText.of(e)));
     }
     return store;
   }

@@ -61,11 +61,8 @@ public final class MembershipStore {
       return new MembershipStore(file, nanoClock, onAdmitted, stored);
     } catch (DecodeException e) {
       throw new IOException(
-          "cannot read "
-              + path
-              + ": "
-              + e.getMessage()
-              + "; restore the file, or remove it and join the cluster again",
+          "cannot read %s: %s; restore the file, or remove it and join the cluster again"
+              .formatted(path, e.getMessage()),
           e);
     }
   }

@@ -49,8 +49,7 @@ record TlsJoinConnector(Supplier<ClusterTls> tls, Optional<IpAddress> configured
     if (address.isUnresolved()) {
       throw new IOException("cannot resolve host " + contact.host());
     }
-    BoundedHttpClient client =
-        BoundedHttpClient.tls(address, tls, new ExpectedPeer.AnyKey(), MAX_BYTES);
+    var client = BoundedHttpClient.tls(address, tls, new ExpectedPeer.AnyKey(), MAX_BYTES);
     try {
       if (client.peer(CONNECT_TIMEOUT)
           instanceof RemotePeer.Unauthenticated(PublicKey key, var _, TlsChannelBinding exporter)) {
@@ -69,10 +68,8 @@ record TlsJoinConnector(Supplier<ClusterTls> tls, Optional<IpAddress> configured
         .orElseThrow(
             () ->
                 new IOException(
-                    "the server at "
-                        + contact
-                        + " presented an unsupported key; check that join.yml specifies an agent's"
-                        + " port"));
+                    "the server at %s presented an unsupported key; check that join.yml specifies an agent's port"
+                        .formatted(contact)));
   }
 
   private record TlsConnection(

@@ -49,8 +49,7 @@ public final class MountSwitcher {
 
   /** The unmount is not lazy, so that it fails while a process of the host uses the mount. */
   public DaemonResult unmount(HostPath mountPoint, HostPath directory) throws IOException {
-    MountUnit unit =
-        new MountUnit(mountPoint, new MountStatus.Source.Directory(directory), List.of());
+    var unit = new MountUnit(mountPoint, new MountStatus.Source.Directory(directory), List.of());
     for (int attempt = 0; table("1").at(mountPoint).equals(Optional.of(unit.source())); attempt++) {
       if (attempt == ATTEMPTS) {
         return new DaemonResult.Rejected(

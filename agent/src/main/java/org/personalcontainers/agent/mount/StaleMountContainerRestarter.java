@@ -81,16 +81,12 @@ final class StaleMountContainerRestarter {
         (container.isSwarmTask() ? tasks : others).add(container.id());
       }
     }
-    restartStale(tasks, others)
-        .forEach(
-            (container, outcome) ->
-                messages.add(
-                    "container "
-                        + container
-                        + " had a stale mount at "
-                        + mountPoint
-                        + ": "
-                        + outcome));
+    for (var entry : restartStale(tasks, others).entrySet()) {
+      var container = entry.getKey();
+      var outcome = entry.getValue();
+      messages.add(
+          "container " + container + " had a stale mount at " + mountPoint + ": " + outcome);
+    }
   }
 
   /**

@@ -28,8 +28,7 @@ public record DockerBridge(CommandRunner runner) {
     return switch (runner.run(TIMEOUT, List.of("ip", "-j", "-4", "addr", "show", "dev", name))) {
       case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
           parseFirstAddress(output);
-      case CommandRunner.Exited exited -> Optional.empty();
-      case CommandRunner.Failed failure -> Optional.empty();
+      case CommandRunner.Exited _, CommandRunner.Failed _ -> Optional.empty();
     };
   }
 

@@ -27,8 +27,7 @@ public record MacvlanParentInterfaces(NodeFileSystem files, CommandRunner runner
     return switch (runner.run(TIMEOUT, List.of("ip", "-j", "link", "show"))) {
       case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
           names(output);
-      case CommandRunner.Exited exited -> Optional.empty();
-      case CommandRunner.Failed failure -> Optional.empty();
+      case CommandRunner.Exited _, CommandRunner.Failed _ -> Optional.empty();
     };
   }
 
@@ -49,12 +48,7 @@ public record MacvlanParentInterfaces(NodeFileSystem files, CommandRunner runner
   }
 
   private static boolean isUnplugged(JsonNode link) {
-    for (JsonNode flag : link.path("flags")) {
-      if (flag.asText().equals("NO-CARRIER")) {
-        return true;
-      }
-    }
-    return false;
+    return link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("NO-CARRIER"));
   }
 
   /** Access points drop frames from a container's own MAC address. */

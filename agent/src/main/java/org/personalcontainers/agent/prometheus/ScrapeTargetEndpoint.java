@@ -70,8 +70,7 @@ public final class ScrapeTargetEndpoint {
       return ServerResponse.error(ErrorCode.FORBIDDEN, "the client is not a node of this swarm");
     }
     List<String> networks = List.of(request.require(AgentEndpoints.NETWORKS).split(",", -1));
-    DiscoveryFiles files =
-        new DiscoveryFiles(hosts(byName), daemons(byName), services(nodes, networks));
+    var files = new DiscoveryFiles(hosts(byName), daemons(byName), services(nodes, networks));
     return ServerResponse.json(JsonCodec.of(DiscoveryFiles.class).write(files));
   }
 

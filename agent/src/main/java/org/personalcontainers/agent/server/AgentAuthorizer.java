@@ -44,8 +44,7 @@ public record AgentAuthorizer(UnixGroups groups, Supplier<RevokedKeys> revokedKe
               ? EnumSet.noneOf(Permission.class)
               : permissions(certified.role());
       case RemotePeer.LocalUser user -> permissions(user);
-      case RemotePeer.Unauthenticated unauthenticated -> EnumSet.noneOf(Permission.class);
-      case RemotePeer.Anonymous anonymous -> EnumSet.noneOf(Permission.class);
+      case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> EnumSet.noneOf(Permission.class);
     };
   }
 

@@ -21,11 +21,8 @@ public record KernelModules(NodeFileSystem files) {
       return Fact.known(absent);
     }
     return Fact.unknown(
-        "cannot check the kernel modules "
-            + String.join(", ", absent)
-            + ": "
-            + directory
-            + " does not exist");
+        "cannot check the kernel modules %s: %s does not exist"
+            .formatted(String.join(", ", absent), directory));
   }
 
   /**

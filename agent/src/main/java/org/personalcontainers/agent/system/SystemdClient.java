@@ -104,11 +104,8 @@ public record SystemdClient(CommandRunner runner) {
           output;
       case CommandRunner.Exited(int exitCode, String output, String stderr) ->
           throw new IOException(
-              String.join(" ", argv)
-                  + " failed with exit code "
-                  + exitCode
-                  + ": "
-                  + stderr.strip());
+              "%s failed with exit code %s: %s"
+                  .formatted(String.join(" ", argv), exitCode, stderr.strip()));
       case CommandRunner.Failed failed -> throw new IOException(failed.reason());
     };
   }

@@ -121,10 +121,8 @@ public final class SystemdJobs {
               "--property=MemoryMax=50%",
               "--property=OOMScoreAdjust=500",
               "--property=ExecStopPost=-docker rm --force --volumes " + JobFiles.name(id),
-              "--property=ExecStopPost=-rm -rf --one-file-system "
-                  + JobFiles.secrets(id)
-                  + " "
-                  + JobFiles.scratch(id)));
+              "--property=ExecStopPost=-rm -rf --one-file-system %s %s"
+                  .formatted(JobFiles.secrets(id), JobFiles.scratch(id))));
     }
     command.addAll(
         List.of(

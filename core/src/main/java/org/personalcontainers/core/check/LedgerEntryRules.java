@@ -268,9 +268,7 @@ final class LedgerEntryRules {
           createdTwice(step, "the directory on " + node + " is already pending or created");
         }
       }
-      case VolumeRecord.Pending replicated ->
-          createdTwice(step, "the volume is a replicated volume");
-      case VolumeRecord.Created replicated ->
+      case VolumeRecord.Pending _, VolumeRecord.Created _ ->
           createdTwice(step, "the volume is a replicated volume");
     }
     bricks.checkNumber(step, pending.volume(), pending.location());

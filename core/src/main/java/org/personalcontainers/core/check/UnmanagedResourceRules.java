@@ -232,8 +232,7 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   private static boolean shouldNotRun(DesiredStack desired) {
     return switch (desired) {
       case DesiredStack.Running running -> false;
-      case DesiredStack.Stopped stopped -> true;
-      case DesiredStack.Removed removed -> true;
+      case DesiredStack.Stopped _, DesiredStack.Removed _ -> true;
     };
   }
 }

@@ -52,12 +52,9 @@ public record SecretReferences(SortedMap<SecretName, SecretReference> references
       SortedMap<ServiceName, ContentHash> services,
       SortedMap<SecretName, ClusterSecret> secrets) {
     SortedMap<SecretName, ContentHashedName> names = new TreeMap<>();
-    references
-        .keySet()
-        .forEach(
-            secret ->
-                names.put(
-                    secret, SecretReference.name(name, secret, lookUp(secrets, secret).version())));
+    for (var secret : references.keySet()) {
+      names.put(secret, SecretReference.name(name, secret, lookUp(secrets, secret).version()));
+    }
     SortedMap<ServiceName, ContentHash> resolved = new TreeMap<>();
     String compose = stack.compose();
     for (Map.Entry<ServiceName, ContentHash> service : services.entrySet()) {

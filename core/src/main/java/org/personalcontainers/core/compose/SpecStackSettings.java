@@ -82,8 +82,7 @@ public record SpecStackSettings(
       StackName stack,
       String text,
       VariableValues supplied) {
-    VariableValues explicit =
-        VariableValues.merge(new SpecStackSettings(settings).values(), supplied);
+    var explicit = VariableValues.merge(new SpecStackSettings(settings).values(), supplied);
     SortedMap<VariableName, String> current = clusterVariables(spec, stack);
     if (stack.equals(StackCatalogue.CORE_STACK)
         && desired.get(StackCatalogue.TRACING_STACK) instanceof DesiredStack.Running) {

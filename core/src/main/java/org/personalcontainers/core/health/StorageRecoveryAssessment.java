@@ -58,35 +58,33 @@ public record StorageRecoveryAssessment(
       List<Finding> stored,
       Map<NodeName, StorageHealth> health) {
     List<StorageRecoveryAssessment> all = new ArrayList<>();
-    input
-        .ledger()
-        .volumes()
-        .forEach(
-            (name, record) -> {
-              if (record instanceof VolumeRecord.Created created
-                  && input.spec().storage().volumes().containsKey(name)
-                  && created.bricks().stream().anyMatch(brick -> lost.contains(brick.node()))) {
-                SurvivingBricks bricks = SurvivingBricks.of(input, lost, name);
-                all.add(
-                    new StorageRecoveryAssessment(
-                        name,
-                        bricks.outcome(),
-                        bricks.sources(),
-                        action(bricks),
-                        Stream.concat(
-                                warnings(
-                                    name,
-                                    bricks,
-                                    created.bricks().stream()
-                                        .filter(brick -> !lost.contains(brick.node()))
-                                        .toList(),
-                                    stored,
-                                    health)
-                                    .stream(),
-                                firewallWarning(input))
-                            .toList()));
-              }
-            });
+    for (var entry : input.ledger().volumes().entrySet()) {
+      var name = entry.getKey();
+      var record = entry.getValue();
+      if (record instanceof VolumeRecord.Created created
+          && input.spec().storage().volumes().containsKey(name)
+          && created.bricks().stream().anyMatch(brick -> lost.contains(brick.node()))) {
+        SurvivingBricks bricks = SurvivingBricks.of(input, lost, name);
+        all.add(
+            new StorageRecoveryAssessment(
+                name,
+                bricks.outcome(),
+                bricks.sources(),
+                action(bricks),
+                Stream.concat(
+                        warnings(
+                            name,
+                            bricks,
+                            created.bricks().stream()
+                                .filter(brick -> !lost.contains(brick.node()))
+                                .toList(),
+                            stored,
+                            health)
+                            .stream(),
+                        firewallWarning(input))
+                    .toList()));
+      }
+    }
     return all;
   }
 

@@ -164,10 +164,8 @@ public final class LedgerWriter {
     return valid
         ? written(ledger.with(entry.node(), entry.replacement()))
         : rejected(
-            entry.node()
-                + " is not recorded as peer "
-                + entry.lost()
-                + ", or another node has the new UUID");
+            "%s is not recorded as peer %s, or another node has the new UUID"
+                .formatted(entry.node(), entry.lost()));
   }
 
   private static StorageTlsRecord storageTls(Ledger ledger) {
@@ -178,11 +176,8 @@ public final class LedgerWriter {
     SortedMap<NodeName, ?> allocated = ledger.ranges(entry.network());
     if (allocated.containsKey(entry.node()) || allocated.containsValue(entry.range())) {
       return rejected(
-          "the IP range for "
-              + entry.node()
-              + " in network "
-              + entry.network()
-              + " is already allocated");
+          "the IP range for %s in network %s is already allocated"
+              .formatted(entry.node(), entry.network()));
     }
     return written(ledger.with(entry.network(), entry.node(), entry.range()));
   }
@@ -213,9 +208,7 @@ public final class LedgerWriter {
       case null -> recordDirectoryPending(ledger, entry, new TreeMap<>(), new TreeMap<>());
       case VolumeRecord.Local(var pending, var created) ->
           recordDirectoryPending(ledger, entry, pending, created);
-      case VolumeRecord.Pending replicated ->
-          rejected("volume " + entry.volume() + " is a replicated volume");
-      case VolumeRecord.Created replicated ->
+      case VolumeRecord.Pending _, VolumeRecord.Created _ ->
           rejected("volume " + entry.volume() + " is a replicated volume");
     };
   }
@@ -228,11 +221,8 @@ public final class LedgerWriter {
     NodeName node = entry.location().node();
     if (pending.containsKey(node) || created.containsKey(node)) {
       return rejected(
-          "the directory of volume "
-              + entry.volume()
-              + " on "
-              + node
-              + " is already pending or created");
+          "the directory of volume %s on %s is already pending or created"
+              .formatted(entry.volume(), node));
     }
     TreeMap<NodeName, BrickLocation> newPending = new TreeMap<>(pending);
     newPending.put(node, entry.location());

@@ -156,11 +156,8 @@ public final class NodeOutageSafetyCheck {
         ? new Result.Safe()
         : new Result.Unsafe(
             List.of(
-                "without this node, only "
-                    + healthy
-                    + " of "
-                    + managers.size()
-                    + " managers are ready"));
+                "without this node, only %s of %s managers are ready"
+                    .formatted(healthy, managers.size())));
   }
 
   /**
@@ -200,13 +197,7 @@ public final class NodeOutageSafetyCheck {
     boolean isManager = managers.stream().anyMatch(m -> isNode(m, node));
     if (isManager && healthy <= managers.size() / 2) {
       reasons.add(
-          "without "
-              + node
-              + ", only "
-              + healthy
-              + " of "
-              + managers.size()
-              + " managers are ready");
+          "without %s, only %s of %s managers are ready".formatted(node, healthy, managers.size()));
       managers.stream()
           .filter(manager -> !isNode(manager, node) && isUnobserved(input, manager))
           .forEach(manager -> reasons.add(unobservedMessage(manager.hostname())));
@@ -280,17 +271,15 @@ public final class NodeOutageSafetyCheck {
   /** Returns the replicated volumes that have a brick on the node. */
   public static SortedSet<VolumeName> volumesOn(PlanningInput input, NodeName node) {
     TreeSet<VolumeName> volumeNames = new TreeSet<>();
-    input
-        .ledger()
-        .volumes()
-        .forEach(
-            (name, record) -> {
-              if (record instanceof VolumeRecord.Created(_, var bricks, _, _)
-                  && bricks.stream().anyMatch(brick -> brick.node().equals(node))
-                  && !wasDeletedManually(input, name, node)) {
-                volumeNames.add(name);
-              }
-            });
+    for (var entry : input.ledger().volumes().entrySet()) {
+      var name = entry.getKey();
+      var record = entry.getValue();
+      if (record instanceof VolumeRecord.Created(_, var bricks, _, _)
+          && bricks.stream().anyMatch(brick -> brick.node().equals(node))
+          && !wasDeletedManually(input, name, node)) {
+        volumeNames.add(name);
+      }
+    }
     return volumeNames;
   }
 
@@ -349,15 +338,8 @@ public final class NodeOutageSafetyCheck {
             .count();
     if (healthy <= volume.bricks().size() / 2) {
       reasons.add(
-          "without "
-              + node
-              + ", only "
-              + healthy
-              + " of "
-              + volume.bricks().size()
-              + " bricks of volume "
-              + volume.name()
-              + " are online");
+          "without %s, only %s of %s bricks of volume %s are online"
+              .formatted(node, healthy, volume.bricks().size(), volume.name()));
     }
     if (!isOnlyOfflineBrick(volume, peer)) {
       checkHeals(volume, reasons);

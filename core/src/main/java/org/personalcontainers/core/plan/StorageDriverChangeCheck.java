@@ -48,10 +48,8 @@ public final class StorageDriverChangeCheck {
   }
 
   private static String message(VolumeName volume) {
-    return "volume "
-        + volume
-        + " is replicated, but with fewer than three nodes the default storage driver changes to"
-        + " local";
+    return "volume %s is replicated, but with fewer than three nodes the default storage driver changes to local"
+        .formatted(volume);
   }
 
   private static String remedy(ClusterSpec before, ClusterSpec next) {

@@ -60,8 +60,7 @@ public final class ProcessCommandRunner implements CommandRunner {
   }
 
   private ProcessBuilder builder(List<String> argv) {
-    ProcessBuilder builder =
-        new ProcessBuilder(Stream.concat(prefix.stream(), argv.stream()).toList());
+    var builder = new ProcessBuilder(Stream.concat(prefix.stream(), argv.stream()).toList());
     builder.environment().put("LC_ALL", "C");
     return builder;
   }

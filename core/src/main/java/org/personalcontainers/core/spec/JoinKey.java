@@ -54,10 +54,8 @@ public final class JoinKey {
     String characters = characters(lower.substring(PREFIX.length()));
     if (characters.length() != DATA_LENGTH + CHECKSUM_LENGTH) {
       throw invalid(
-          "invalid join key: expected "
-              + (DATA_LENGTH + CHECKSUM_LENGTH)
-              + " letters and digits after pc-, found "
-              + characters.length());
+          "invalid join key: expected %s letters and digits after pc-, found %s"
+              .formatted(DATA_LENGTH + CHECKSUM_LENGTH, characters.length()));
     }
     BigInteger number = decode(characters.substring(0, DATA_LENGTH));
     if (!decode(characters.substring(DATA_LENGTH)).equals(number.mod(CHECKSUM_MODULUS))) {

@@ -429,11 +429,8 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public String action() {
-      return "add "
-          + (arbiters > 0 ? "arbiter " : "")
-          + StepText.bricks(bricks)
-          + " to volume "
-          + volume;
+      return "add %s%s to volume %s"
+          .formatted(arbiters > 0 ? "arbiter " : "", StepText.bricks(bricks), volume);
     }
 
     @Override
@@ -659,11 +656,8 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public String action() {
-      return "mount volume "
-          + volume
-          + " at "
-          + mountPoint
-          + " and restart the containers that use it";
+      return "mount volume %s at %s and restart the containers that use it"
+          .formatted(volume, mountPoint);
     }
 
     @Override

@@ -76,8 +76,7 @@ public sealed interface SwarmStep extends NodeStep {
     public void predict(PredictedState state) {
       SwarmNode self = newNode(node, advertise, SwarmRole.MANAGER);
       SwarmId id = new SwarmId("(new swarm)");
-      SwarmStatus swarm =
-          new SwarmStatus(id, 1, DEFAULT_HEARTBEAT, 1, new TreeMap<>(), new TreeMap<>());
+      var swarm = new SwarmStatus(id, 1, DEFAULT_HEARTBEAT, 1, new TreeMap<>(), new TreeMap<>());
       state.update(node, status -> asManager(status, self.id(), swarm.withNode(self)));
     }
   }

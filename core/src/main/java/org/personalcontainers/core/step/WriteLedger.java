@@ -99,11 +99,8 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.SwarmMoved(var from, var to) ->
           "that the swarm will be created on " + to + ", abandoning any swarm on " + from;
       case LedgerEntry.SwarmAbandoned(var lost, var to) ->
-          "that a new swarm will be created on "
-              + to
-              + ", abandoning swarm "
-              + lost
-              + ", which all nodes have left";
+          "that a new swarm will be created on %s, abandoning swarm %s, which all nodes have left"
+              .formatted(to, lost);
       case LedgerEntry.LostNodeCleared(var node) -> "that " + node + " can join as a new node";
       case LedgerEntry.SwarmCreated(var id) -> "swarm ID " + id;
       case LedgerEntry.PeerCreated(var node, var id) -> "Gluster peer UUID " + id + " for " + node;
@@ -119,32 +116,18 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.VolumeCreated(var volume, var id) ->
           "volume ID " + id + " for volume " + volume;
       case LedgerEntry.DirectoryPending(var volume, var location) ->
-          "that volume "
-              + volume
-              + " will use directory "
-              + location.path()
-              + " on "
-              + location.node();
+          "that volume %s will use directory %s on %s"
+              .formatted(volume, location.path(), location.node());
       case LedgerEntry.DirectoryConverted(var volume, var node, var _) ->
           "that the directory on " + node + " is the first brick of volume " + volume;
       case LedgerEntry.DirectoryCreated(var volume, var node) ->
           "that the directory of volume " + volume + " was created on " + node;
       case LedgerEntry.DirectoryReplaced(var volume, var lost, var replacement) ->
-          "that volume "
-              + volume
-              + " will start empty in "
-              + replacement.path()
-              + " on "
-              + replacement.node()
-              + ", abandoning the data in "
-              + lost.path();
+          "that volume %s will start empty in %s on %s, abandoning the data in %s"
+              .formatted(volume, replacement.path(), replacement.node(), lost.path());
       case LedgerEntry.BrickReplacementPending(var volume, var replacement) ->
-          "that "
-              + replacement.newBrick().path()
-              + " on "
-              + replacement.newBrick().node()
-              + " will replace a brick of volume "
-              + volume;
+          "that %s on %s will replace a brick of volume %s"
+              .formatted(replacement.newBrick().path(), replacement.newBrick().node(), volume);
       case LedgerEntry.BrickReplaced(var volume) ->
           "that the brick of volume " + volume + " was replaced";
       case LedgerEntry.BrickSetEntry change -> describe(change);

@@ -28,8 +28,7 @@ public record LoginLinkService(TokenService tokens) {
   public NewLink create(Caller caller, Optional<UserName> requested) {
     UserName name = owner(caller, requested);
     String code = TokenService.randomHex(16);
-    PendingLink link =
-        new PendingLink(TokenService.hash(code), tokens.users().now().plus(LIFETIME));
+    var link = new PendingLink(TokenService.hash(code), tokens.users().now().plus(LIFETIME));
     UserRecord updated =
         tokens
             .users()

@@ -88,8 +88,7 @@ final class StubAgent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.ADMIT, (_, addressed) -> admit(addressed.admission())),
             new AgentRoute(AgentEndpoints.OBSERVE, this::handleObserve),
             AgentRoute.of(AgentEndpoints.RUN_STEP, _ -> handleStep()));
-    ServerResponse unknown =
-        ServerResponse.error(ErrorCode.NOT_FOUND, "not supported by the stub agent");
+    var unknown = ServerResponse.error(ErrorCode.NOT_FOUND, "not supported by the stub agent");
     return AgentRoute.dispatch(routes, _ -> unknown).handle(request);
   }
 

@@ -74,8 +74,7 @@ public final class ManagerApi implements RequestHandler {
 
   public ManagerApi(Dependencies dependencies) {
     ClusterAccess cluster = dependencies.cluster();
-    UserRepository users =
-        new UserRepository(cluster::documents, cluster::write, dependencies.clock());
+    var users = new UserRepository(cluster::documents, cluster::write, dependencies.clock());
     this.context =
         new ApiContext(
             cluster, dependencies.clock(), dependencies.eventLog(), dependencies.agents());

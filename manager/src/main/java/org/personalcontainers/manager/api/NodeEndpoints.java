@@ -228,10 +228,8 @@ record NodeEndpoints(
     ReconcilePass pass = context.lastPass();
     if (pass.state().ledger().revision() != state.ledger().revision()) {
       throw ApiException.unavailable(
-          "cannot check whether node "
-              + name
-              + " is safe to remove: the nodes have not reported their status since the last"
-              + " change",
+          "cannot check whether node %s is safe to remove: the nodes have not reported their status since the last change"
+              .formatted(name),
           "try again in a moment");
     }
     if (NodeOutageSafetyCheck.checkNodeLoss(pass.input(), name)
@@ -283,8 +281,7 @@ record NodeEndpoints(
         desired.equals(state.spec())
             ? before
             : NodeYamlEditor.edit(before, desired, apiRequest.path(ApiParameters.NODE));
-    SpecUpdater.SpecUpdate update =
-        new SpecUpdater.SpecUpdate(state.ledger().revision(), yaml, reason, removed);
+    var update = new SpecUpdater.SpecUpdate(state.ledger().revision(), yaml, reason, removed);
     EventType type = removed.isPresent() ? EventType.NODE_REMOVED : EventType.NODE_UPDATED;
     return new SpecUpdater(context)
         .applySpec(

@@ -83,11 +83,8 @@ record SpecEndpoints(ApiContext context) {
     ClusterName nameInFile = SpecUpdater.parseSpec(yaml).cluster();
     if (!nameInFile.equals(cluster)) {
       throw ApiException.unprocessable(
-          "the file is for cluster \""
-              + nameInFile
-              + "\", but this is cluster \""
-              + cluster
-              + "\"; nothing was changed",
+          "the file is for cluster \"%s\", but this is cluster \"%s\"; nothing was changed"
+              .formatted(nameInFile, cluster),
           "a cluster cannot be renamed; to find the other cluster's context, run: pcctl context"
               + " ls");
     }

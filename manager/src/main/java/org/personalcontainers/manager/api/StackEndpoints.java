@@ -266,10 +266,9 @@ record StackEndpoints(
       ApiRequest apiRequest, DeployStackResult change, EventType type, String verb) {
     StackName name = apiRequest.path(ApiParameters.STACK);
     List<String> names = new ArrayList<>();
-    change
-        .services()
-        .forEach(
-            service -> names.add(service.name() + " " + StackListBuilder.describe(service.kind())));
+    for (var service : change.services()) {
+      names.add(service.name() + " " + StackListBuilder.describe(service.kind()));
+    }
     switch (change.outcome()) {
       case CHANGED ->
           context.recordEvent(

@@ -81,13 +81,12 @@ record StackLogEndpoints(ApiContext context) {
             .toList();
     if (requested.isEmpty()) {
       throw ApiException.notFound(
-          "stack \""
-              + stack.name()
-              + "\" has no service \""
-              + serviceName.orElse("")
-              + "\"; available services: "
-              + NameListFormatter.format(
-                  stack.services().stream().map(StackList.Service::name).toList()),
+          "stack \"%s\" has no service \"%s\"; available services: %s"
+              .formatted(
+                  stack.name(),
+                  serviceName.orElse(""),
+                  NameListFormatter.format(
+                      stack.services().stream().map(StackList.Service::name).toList())),
           "to list its services, run: pcctl stack ps " + stack.name());
     }
     return requested;

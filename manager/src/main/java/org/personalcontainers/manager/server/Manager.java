@@ -97,8 +97,7 @@ public final class Manager implements AutoCloseable {
       ManagerPaths paths, Consumer<String> log, FatalErrorHandler fatalHandler) throws IOException {
     InstantSource clock = InstantSource.system();
     SecureRandom random = new SecureRandom();
-    ManagerIdentity self =
-        ManagerIdentity.loadOrCreate(paths.nodeName(), paths.identityDirectory());
+    var self = ManagerIdentity.loadOrCreate(paths.nodeName(), paths.identityDirectory());
     EventLog eventLog = new EventLog(self.node(), clock);
     ReconcileRecorder recorder = new ReconcileRecorder(eventLog);
     ReconcileTracer tracer = new ReconcileTracer(clock, recorder);
@@ -113,8 +112,7 @@ public final class Manager implements AutoCloseable {
         new Bootstrapper(
             lifecycle, agent, clock, random, tracer, SpecStackDeployer.forBootstrap(clock));
     JoinKeyRepository keys = new JoinKeyRepository(lifecycle, clock, random);
-    NodeAdmission admission =
-        new NodeAdmission(lifecycle, keys, clock, System::nanoTime, ADMISSION_HOLD);
+    var admission = new NodeAdmission(lifecycle, keys, clock, System::nanoTime, ADMISSION_HOLD);
     admission.onEvent(eventLog);
     AgentConnector agents = AgentConnector.overTls(self::tls, paths.ports().agents());
     UsageMonitor usage = usageMonitor(lifecycle, agents);

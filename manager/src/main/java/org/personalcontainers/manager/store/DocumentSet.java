@@ -50,12 +50,8 @@ public record DocumentSet(SortedMap<DocumentName, StoredDocument> all) {
       int size = size(write);
       if (size > MAX_DOCUMENT_BYTES) {
         return tooLarge(
-            "document "
-                + write.name()
-                + " has "
-                + size
-                + " bytes; the limit is "
-                + MAX_DOCUMENT_BYTES);
+            "document %s has %s bytes; the limit is %s"
+                .formatted(write.name(), size, MAX_DOCUMENT_BYTES));
       }
       sum += size;
     }

@@ -67,10 +67,7 @@ record PeerReachabilityCheck(VolumeInspector inspector, CommandRunner runner) {
 
   private static DaemonResult unreachable(String host) {
     return new DaemonResult.Busy(
-        "peer "
-            + host
-            + " is unreachable on port "
-            + PORT
-            + ", but the local glusterd has not detected it yet");
+        "peer %s is unreachable on port %s, but the local glusterd has not detected it yet"
+            .formatted(host, PORT));
   }
 }

@@ -227,30 +227,25 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
 
   /** Other nodes stay in the pool without a brick, because mounts can be connected to them. */
   private void detachFormerPeers() {
-    input
-        .ledger()
-        .peers()
-        .forEach(
-            (node, id) -> {
-              if (pool.hasLeft(node) && pool.coordinator().isPresent() && pool.isListed(node)) {
-                NodeName executor =
-                    pool.members().stream()
-                        .filter(
-                            member ->
-                                pool.view(member)
-                                    .filter(view -> view.peers().containsKey(id))
-                                    .isPresent())
-                        .findFirst()
-                        .orElseThrow();
-                pool.commandBlocker()
-                    .or(() -> pool.missingQuorum(executor))
-                    .ifPresentOrElse(
-                        blocker -> builder.waitFor(PeeringPlanner.SUBJECT, blocker),
-                        () ->
-                            builder.add(
-                                PeeringPlanner.SUBJECT,
-                                new StorageStep.DetachPeer(executor, node, id)));
-              }
-            });
+    for (var entry : input.ledger().peers().entrySet()) {
+      var node = entry.getKey();
+      var id = entry.getValue();
+      if (pool.hasLeft(node) && pool.coordinator().isPresent() && pool.isListed(node)) {
+        NodeName executor =
+            pool.members().stream()
+                .filter(
+                    member ->
+                        pool.view(member).filter(view -> view.peers().containsKey(id)).isPresent())
+                .findFirst()
+                .orElseThrow();
+        pool.commandBlocker()
+            .or(() -> pool.missingQuorum(executor))
+            .ifPresentOrElse(
+                blocker -> builder.waitFor(PeeringPlanner.SUBJECT, blocker),
+                () ->
+                    builder.add(
+                        PeeringPlanner.SUBJECT, new StorageStep.DetachPeer(executor, node, id)));
+      }
+    }
   }
 }

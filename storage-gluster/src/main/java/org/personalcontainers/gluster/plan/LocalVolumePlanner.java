@@ -179,10 +179,8 @@ public final class LocalVolumePlanner implements ResourcePlanner {
 
     private static Reason occupied(BrickLocation location) {
       return new Reason.NeedsOperator(
-          location.path()
-              + " on "
-              + location.node()
-              + " contains data that does not belong to this cluster",
+          "%s on %s contains data that does not belong to this cluster"
+              .formatted(location.path(), location.node()),
           "check its contents and move it elsewhere");
     }
 

@@ -92,11 +92,8 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
     List<Brick> bricks = actual.get().bricks();
     long serving = bricks.stream().filter(brick -> isServing(context, created, brick)).count();
     String message =
-        "a majority of the volume's bricks: only "
-            + serving
-            + " of "
-            + bricks.size()
-            + " are online with their disk mounted";
+        "a majority of the volume's bricks: only %s of %s are online with their disk mounted"
+            .formatted(serving, bricks.size());
     return serving > bricks.size() / 2
         ? Optional.empty()
         : Optional.of(new Reason.Prerequisite(message));
@@ -178,10 +175,8 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
    */
   private static Reason replacedDirectoryMounted(VolumeSpec volume, HostPath directory) {
     return new Reason.NeedsOperator(
-        "directory "
-            + directory
-            + " was replaced after it went missing, but has reappeared and is mounted at "
-            + volume.mount(),
+        "directory %s was replaced after it went missing, but has reappeared and is mounted at %s"
+            .formatted(directory, volume.mount()),
         "you can copy its data to the new directory later; to unmount the old directory, stop the"
             + " services that use it and run on that node: "
             + unmountCommand(volume.mount()));
@@ -214,14 +209,10 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
 
   private static Reason mountedElsewhere(VolumeSpec volume, HostPath mountPoint) {
     return new Reason.NeedsOperator(
-        "the volume is also mounted at "
-            + mountPoint
-            + ", but cluster.yml specifies "
-            + volume.mount(),
-        "set mount back to "
-            + mountPoint
-            + " in cluster.yml, or move the services that use it and run on that node: "
-            + unmountCommand(mountPoint));
+        "the volume is also mounted at %s, but cluster.yml specifies %s"
+            .formatted(mountPoint, volume.mount()),
+        "set mount back to %s in cluster.yml, or move the services that use it and run on that node: %s"
+            .formatted(mountPoint, unmountCommand(mountPoint)));
   }
 
   /** Replacing a mount that can recover would take the volume away from running containers. */

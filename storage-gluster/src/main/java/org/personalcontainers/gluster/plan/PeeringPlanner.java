@@ -130,11 +130,8 @@ final class PeeringPlanner {
 
   private static Reason wrongIdentity(NodeName node, PeerId actualId, PeerId recordedId) {
     return new Reason.NeedsOperator(
-        node
-            + " should have peer UUID "
-            + recordedId
-            + ", but is in a Gluster pool as peer "
-            + actualId,
+        "%s should have peer UUID %s, but is in a Gluster pool as peer %s"
+            .formatted(node, recordedId, actualId),
         "if that Gluster pool is no longer needed, run on another node of that pool: gluster peer"
             + " detach "
             + node);
@@ -142,11 +139,8 @@ final class PeeringPlanner {
 
   private static Reason clonedIdentity(NodeName node, PeerId id) {
     return new Reason.NeedsOperator(
-        "glusterd on "
-            + node
-            + " has the UUID of another node ("
-            + id
-            + "), probably because its disk was cloned",
+        "glusterd on %s has the UUID of another node (%s), probably because its disk was cloned"
+            .formatted(node, id),
         "on "
             + node
             + ", stop glusterd, delete /var/lib/glusterd/glusterd.info and start glusterd again");
@@ -233,10 +227,8 @@ final class PeeringPlanner {
 
   private static Reason rejected(NodeName outlier, NodeName healthy) {
     return new Reason.NeedsOperator(
-        outlier
-            + " and "
-            + healthy
-            + " are in state Peer Rejected: their volume definitions or peer lists differ",
+        "%s and %s are in state Peer Rejected: their volume definitions or peer lists differ"
+            .formatted(outlier, healthy),
         "on "
             + outlier
             + ", stop glusterd, delete everything in /var/lib/glusterd except glusterd.info, hooks"

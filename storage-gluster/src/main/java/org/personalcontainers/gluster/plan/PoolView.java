@@ -268,13 +268,8 @@ final class PoolView {
     return up > size / 2
         ? Optional.empty()
         : Optional.of(
-            "a majority of the Gluster nodes to be connected: "
-                + member
-                + " is connected to only "
-                + up
-                + " of "
-                + size
-                + " members, including itself");
+            "a majority of the Gluster nodes to be connected: %s is connected to only %s of %s members, including itself"
+                .formatted(member, up, size));
   }
 
   /**

@@ -66,10 +66,8 @@ record ProbePrerequisites(PlanningInput input, PoolView pool) {
   /** An unreachable node does not take part in the probe unless it is already a peer. */
   private boolean hasHostEntries(NodeName member) {
     Optional<NodeStatus> status = input.status(member);
-    if (status.isEmpty()) {
-      return true;
-    }
-    return status.get().host().ifKnown().filter(this::resolvesAllMembers).isPresent();
+    return status.isEmpty()
+        || status.get().host().ifKnown().filter(this::resolvesAllMembers).isPresent();
   }
 
   private boolean resolvesAllMembers(HostStatus host) {

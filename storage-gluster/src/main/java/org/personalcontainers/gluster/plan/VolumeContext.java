@@ -160,10 +160,8 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
   /** Returns the reason for a changed brick root of a local volume. */
   Reason rootMismatch(BrickLocation location) {
     return new Reason.NeedsOperator(
-        "the volume's data is in "
-            + location.path()
-            + ", but cluster.yml specifies "
-            + spec.brickRoot(),
+        "the volume's data is in %s, but cluster.yml specifies %s"
+            .formatted(location.path(), spec.brickRoot()),
         "only replicated volumes can be moved; change the volume's bricks setting in cluster.yml back to its previous value");
   }
 

@@ -152,11 +152,8 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
 
   private Reason nameConflict(GlusterVolume actual) {
     return new Reason.NeedsOperator(
-        "a Gluster volume named "
-            + actual.name()
-            + " already exists with different bricks (ID "
-            + actual.id()
-            + ")",
+        "a Gluster volume named %s already exists with different bricks (ID %s)"
+            .formatted(actual.name(), actual.id()),
         "use another volume name in cluster.yml, or delete the existing volume manually");
   }
 
@@ -214,8 +211,7 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
               context.subject(), location.node(), cannotInspect(location.node(), reason));
       case DirectoryState.DiskMissing(HostPath disk) ->
           context.waitForDisk(builder, location.node(), disk);
-      case DirectoryState.InUse inUse -> {}
-      case DirectoryState.Foreign foreign -> {}
+      case DirectoryState.InUse _, DirectoryState.Foreign _ -> {}
     }
   }
 

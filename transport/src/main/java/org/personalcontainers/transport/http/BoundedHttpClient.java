@@ -205,10 +205,8 @@ public final class BoundedHttpClient implements AutoCloseable {
     try {
       if (!lock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         throw new RequestNotSentException(
-            "timed out after "
-                + format(timeout)
-                + " waiting for other requests to "
-                + connector.endpoint());
+            "timed out after %s waiting for other requests to %s"
+                .formatted(format(timeout), connector.endpoint()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -47,8 +47,7 @@ public sealed interface ExpectedPeer {
     return switch (peer) {
       case RemotePeer.Certified member -> Optional.of(member.fingerprint());
       case RemotePeer.Unauthenticated unauthenticated -> Optional.of(unauthenticated.fingerprint());
-      case RemotePeer.LocalUser user -> Optional.empty();
-      case RemotePeer.Anonymous anonymous -> Optional.empty();
+      case RemotePeer.LocalUser _, RemotePeer.Anonymous _ -> Optional.empty();
     };
   }
 }

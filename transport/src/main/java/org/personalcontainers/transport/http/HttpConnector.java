@@ -133,10 +133,8 @@ record HttpConnector(SocketAddress address, String endpoint, String host, Handsh
   private RequestNotSentException toNotSent(IOException e, boolean timedOut, Duration timeout) {
     if (timedOut) {
       return new RequestNotSentException(
-          "cannot connect to "
-              + endpoint
-              + ": timed out after "
-              + BoundedHttpClient.format(timeout),
+          "cannot connect to %s: timed out after %s"
+              .formatted(endpoint, BoundedHttpClient.format(timeout)),
           e);
     }
     return e instanceof RequestNotSentException notSent

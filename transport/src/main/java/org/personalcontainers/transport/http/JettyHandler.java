@@ -209,14 +209,12 @@ final class JettyHandler extends Handler.Abstract {
 
   private static Map<String, String> headers(Request request) {
     Map<String, String> headers = new HashMap<>();
-    request
-        .getHeaders()
-        .forEach(
-            field ->
-                headers.merge(
-                    field.getLowerCaseName(),
-                    Objects.requireNonNullElse(field.getValue(), ""),
-                    (first, second) -> first + "," + second));
+    for (var field : request.getHeaders()) {
+      headers.merge(
+          field.getLowerCaseName(),
+          Objects.requireNonNullElse(field.getValue(), ""),
+          (first, second) -> first + "," + second);
+    }
     return Collections.unmodifiableMap(headers);
   }
 

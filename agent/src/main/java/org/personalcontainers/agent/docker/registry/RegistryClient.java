@@ -171,8 +171,7 @@ public final class RegistryClient {
     if (!Files.isDirectory(directory)) {
       return Optional.empty();
     }
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init((KeyStore) null);
     List<Certificate> certificates =
         new ArrayList<>(

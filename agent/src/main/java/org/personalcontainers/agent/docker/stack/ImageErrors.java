@@ -62,11 +62,8 @@ record ImageErrors(JsonNode nodes, Function<String, Optional<RegistryResponse>> 
     ImageReference name = image.get().withoutDigest();
     return new TaskError(
         result.isEmpty() ? TaskError.Cause.PULL_FAILED_UNEXPLAINED : TaskError.Cause.PULL_FAILED,
-        "cannot pull image "
-            + name
-            + location
-            + ": "
-            + mismatch.orElseGet(() -> cause(image.get(), result)),
+        "cannot pull image %s%s: %s"
+            .formatted(name, location, mismatch.orElseGet(() -> cause(image.get(), result))),
         error.node(),
         Optional.of(name));
   }

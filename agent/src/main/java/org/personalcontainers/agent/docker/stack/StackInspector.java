@@ -124,12 +124,9 @@ public final class StackInspector {
   }
 
   private static boolean isAnyNodeNotReady(JsonNode nodes) {
-    for (JsonNode node : nodes) {
-      if (!node.path("Status").path("State").asText().equals("ready")) {
-        return true;
-      }
-    }
-    return false;
+    return nodes
+        .valueStream()
+        .anyMatch(node -> !node.path("Status").path("State").asText().equals("ready"));
   }
 
   /** If the tasks cannot be listed, the services keep swarm's counts and have no error details. */

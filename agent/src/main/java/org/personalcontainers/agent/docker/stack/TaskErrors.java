@@ -176,10 +176,9 @@ public final class TaskErrors {
   /** Lists the constraints, because swarm's error does not name them. */
   private static String unmetConstraints(JsonNode task) {
     List<String> constraints = new ArrayList<>();
-    task.path("Spec")
-        .path("Placement")
-        .path("Constraints")
-        .forEach(c -> constraints.add(c.asText()));
+    for (var c : task.path("Spec").path("Placement").path("Constraints")) {
+      constraints.add(c.asText());
+    }
     return task.path("Status").path("Err").asText().contains(UNMET_CONSTRAINTS)
             && !constraints.isEmpty()
         ? ": " + String.join(", ", constraints)

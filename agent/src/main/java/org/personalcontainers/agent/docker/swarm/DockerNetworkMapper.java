@@ -38,12 +38,8 @@ public final class DockerNetworkMapper {
   }
 
   static boolean hasName(JsonNode list, NetworkName name) {
-    for (JsonNode network : list) {
-      if (network.path("Name").asText().equals(name.value())) {
-        return true;
-      }
-    }
-    return false;
+    return list.valueStream()
+        .anyMatch(network -> network.path("Name").asText().equals(name.value()));
   }
 
   /**

@@ -64,10 +64,8 @@ public record DockerNetworkOperations(
   private static DaemonResult compare(SwarmNetwork desired, JsonNode existing) {
     if (DockerNetworkMapper.isBeingCreated(existing, desired.name())) {
       return new DaemonResult.Busy(
-          "the swarm is still creating network "
-              + desired.name()
-              + "; if it never finishes, run: docker network rm "
-              + desired.name());
+          "the swarm is still creating network %s; if it never finishes, run: docker network rm %s"
+              .formatted(desired.name(), desired.name()));
     }
     return DockerNetworkMapper.satisfies(DockerNetworkMapper.swarmNetworks(existing), desired)
         ? new DaemonResult.Done()

@@ -54,12 +54,9 @@ public record SwarmNodeRemoval(DockerApiClient api, SwarmNodeId id) {
   }
 
   private static boolean anyRunning(JsonNode tasks) {
-    for (JsonNode task : tasks) {
-      if (RUNNING.contains(task.path("Status").path("State").asText())) {
-        return true;
-      }
-    }
-    return false;
+    return tasks
+        .valueStream()
+        .anyMatch(task -> RUNNING.contains(task.path("Status").path("State").asText()));
   }
 
   private DaemonResult delete(boolean force) {

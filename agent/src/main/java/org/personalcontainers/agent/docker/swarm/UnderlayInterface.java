@@ -54,11 +54,8 @@ public record UnderlayInterface(DockerApiClient api, CommandRunner runner) {
   }
 
   private static boolean hasAddress(JsonNode link, String address) {
-    for (JsonNode entry : link.path("addr_info")) {
-      if (entry.path("local").asText().equals(address)) {
-        return true;
-      }
-    }
-    return false;
+    return link.path("addr_info")
+        .valueStream()
+        .anyMatch(entry -> entry.path("local").asText().equals(address));
   }
 }

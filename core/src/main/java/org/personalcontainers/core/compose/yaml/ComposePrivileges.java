@@ -264,12 +264,8 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
                     .isEmpty())
         .map(
             key ->
-                section
-                    + ": "
-                    + key
-                    + " is external and no cluster secret, or its name does not start with "
-                    + stack
-                    + "_");
+                "%s: %s is external and no cluster secret, or its name does not start with %s_"
+                    .formatted(section, key, stack));
   }
 
   private boolean hasForeignName(ComposeNode node) {

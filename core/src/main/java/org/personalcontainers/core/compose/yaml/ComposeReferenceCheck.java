@@ -64,10 +64,8 @@ final class ComposeReferenceCheck {
     boolean secret = diagnostics.isSecret(node.tree().position());
     diagnostics.reject(
         node,
-        (secret ? "the interpolated value" : quoted(name))
-            + " is not defined under the top-level "
-            + section.key()
-            + " key",
+        "%s is not defined under the top-level %s key"
+            .formatted(secret ? "the interpolated value" : quoted(name), section.key()),
         diagnostics
             .problems()
             .suggest(secret ? "" : name, names)

@@ -45,10 +45,8 @@ record ConfigOrSecretParser(Interpolator interpolator, ComposeDiagnostics diagno
         entry.position(),
         sources.isEmpty()
             ? "the config or secret has no source for its content"
-            : sources.get(0).path().last()
-                + " and "
-                + sources.get(1).path().last()
-                + " cannot be used together",
+            : "%s and %s cannot be used together"
+                .formatted(sources.get(0).path().last(), sources.get(1).path().last()),
         sources.isEmpty() ? "add file: ./NAME or external: true" : "remove one of them");
   }
 

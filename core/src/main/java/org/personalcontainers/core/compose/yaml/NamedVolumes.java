@@ -93,11 +93,7 @@ public final class NamedVolumes {
 
   /** Returns empty if a block volume cannot have this name. */
   public static Optional<BlockVolumeName> blockName(String volume) {
-    try {
-      return Optional.of(new BlockVolumeName(volume));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new BlockVolumeName(volume));
   }
 
   /** Returns the block volumes of a rendered file. They stay on the node of a pinned service. */

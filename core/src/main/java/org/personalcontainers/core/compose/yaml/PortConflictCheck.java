@@ -65,10 +65,8 @@ final class PortConflictCheck {
     diagnostics.reject(
         next.node().path(),
         next.node().tree(),
-        "this port is already published by service "
-            + earlier.service().path().last()
-            + " in line "
-            + earlier.node().tree().position().line(),
+        "this port is already published by service %s in line %s"
+            .formatted(earlier.service().path().last(), earlier.node().tree().position().line()),
         "use another published port, or put both services behind a proxy");
   }
 

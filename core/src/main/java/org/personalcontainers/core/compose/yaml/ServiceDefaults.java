@@ -156,8 +156,7 @@ final class ServiceDefaults {
   private static boolean isPrivateToTask(ServiceMount mount) {
     return switch (mount) {
       case ServiceMount.Ephemeral ephemeral -> true;
-      case ServiceMount.HostBind bind -> false;
-      case ServiceMount.LocalBind bind -> false;
+      case ServiceMount.HostBind _, ServiceMount.LocalBind _ -> false;
       case ServiceMount.Volume volume -> volume.volume().isEmpty();
     };
   }

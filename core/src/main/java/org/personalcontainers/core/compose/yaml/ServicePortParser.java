@@ -59,10 +59,8 @@ record ServicePortParser(ComposeDiagnostics diagnostics) {
     boolean allAddresses = address == null || address.equals("0.0.0.0") || address.equals("[::]");
     if (!allAddresses) {
       throw new InvalidValueException(
-          "cannot publish on "
-              + quoted(address)
-              + " only: "
-              + UnsupportedKeys.HOST_ADDRESS.message(),
+          "cannot publish on %s only: %s"
+              .formatted(quoted(address), UnsupportedKeys.HOST_ADDRESS.message()),
           UnsupportedKeys.HOST_ADDRESS.remedy());
     }
   }

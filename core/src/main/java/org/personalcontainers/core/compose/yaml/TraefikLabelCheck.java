@@ -69,15 +69,13 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
     entryPoints.keySet().removeIf(name -> !isRouterOption(name, "entrypoints"));
     if (entryPoints.values().stream()
         .allMatch(text -> Collections.disjoint(splitList(text), ENTRY_POINTS))) {
-      entryPoints
-          .keySet()
-          .forEach(
-              name ->
-                  diagnostics.warn(
-                      ComposeLabels.find(labels, name),
-                      "Traefik in the core stack does not route requests to services on this entry"
-                          + " point",
-                      "use " + ENTRY_POINT));
+      for (var name : entryPoints.keySet()) {
+        diagnostics.warn(
+            ComposeLabels.find(labels, name),
+            "Traefik in the core stack does not route requests to services on this entry"
+                + " point",
+            "use " + ENTRY_POINT);
+      }
     }
   }
 
@@ -112,10 +110,8 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
       diagnostics.warn(
           labels,
           "no label specifies the container port, so Traefik will return 404",
-          "add the label traefik.http.services."
-              + service.path().last()
-              + SERVER
-              + "port with the container port");
+          "add the label traefik.http.services.%s%sport with the container port"
+              .formatted(service.path().last(), SERVER));
     }
   }
 

@@ -172,8 +172,7 @@ final class YamlTreeEdits {
                   case YamlNode.Sequence sequence ->
                       with(mapping, key, withoutItem(sequence, name));
                   case YamlNode.Mapping child -> with(mapping, key, without(child, name));
-                  case YamlNode.Scalar scalar -> mapping;
-                  case YamlNode.Invalid invalid -> mapping;
+                  case YamlNode.Scalar _, YamlNode.Invalid _ -> mapping;
                 })
         .orElse(mapping);
   }

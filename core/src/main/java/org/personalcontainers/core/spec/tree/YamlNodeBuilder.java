@@ -121,10 +121,8 @@ sealed interface YamlNodeBuilder {
         context.add(
             path.key(scalar.text()),
             scalar.position(),
-            "duplicate key "
-                + quoted(scalar.text())
-                + ", first defined on line "
-                + first.position().line(),
+            "duplicate key %s, first defined on line %s"
+                .formatted(quoted(scalar.text()), first.position().line()),
             "remove one of them");
       } else if (scalar.text().equals("<<") && scalar.style() == YamlNode.Style.PLAIN) {
         addMergeKey(scalar.position(), value, context);

@@ -123,11 +123,8 @@ public final class YamlTreeReader {
       context.add(
           currentPath(),
           position,
-          "unknown alias "
-              + quoted("*" + name)
-              + ": no anchor "
-              + quoted("&" + name)
-              + " is defined before it",
+          "unknown alias %s: no anchor %s is defined before it"
+              .formatted(quoted("*" + name), quoted("&" + name)),
           "use the value itself, or add the anchor where the value first appears");
       return add(new YamlNode.Invalid(position));
     }

@@ -185,11 +185,8 @@ record IngressParser(
     if (text.startsWith("*.") && isDomain(text.substring(2))) {
       throw new InvalidValueException(
           "expected a plain domain, found wildcard " + quoted(text),
-          "use "
-              + text.substring(2)
-              + "; for a wildcard certificate, also add wildcards: ["
-              + text.substring(2)
-              + "]");
+          "use %s; for a wildcard certificate, also add wildcards: [%s]"
+              .formatted(text.substring(2), text.substring(2)));
     }
     String lower = text.toLowerCase(Locale.ROOT);
     if (!lower.equals(text) && isDomain(lower)) {

@@ -104,12 +104,8 @@ record MacvlanValidator(ParseContext context, PartialNodeSpecs nodes, SubnetSugg
             node ->
                 context.add(
                     path,
-                    pool
-                        + " contains the address of "
-                        + node.path()
-                        + " ("
-                        + node.address().orElseThrow()
-                        + ")",
+                    "%s contains the address of %s (%s)"
+                        .formatted(pool, node.path(), node.address().orElseThrow()),
                     remedy(network)));
     checkSize(network, pool);
   }
@@ -120,11 +116,8 @@ record MacvlanValidator(ParseContext context, PartialNodeSpecs nodes, SubnetSugg
     if (usable.compareTo(BigInteger.valueOf(count)) < 0) {
       context.add(
           network.path().key("pool"),
-          pool
-              + " is too small: it needs one usable address per node ("
-              + count
-              + "), but has "
-              + usable,
+          "%s is too small: it needs one usable address per node (%s), but has %s"
+              .formatted(pool, count, usable),
           POOL_REMEDY + ", at least a /" + prefixFor(pool, count));
     }
   }

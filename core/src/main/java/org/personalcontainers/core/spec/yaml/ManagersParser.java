@@ -81,10 +81,8 @@ record ManagersParser(ParseContext context, PartialNodeSpecs nodes) {
   private static String evenCountMessage(int count) {
     return count == 0
         ? "a cluster requires at least one manager"
-        : "the number of managers must be odd: "
-            + count
-            + " managers tolerate no more failures than "
-            + (count - 1);
+        : "the number of managers must be odd: %s managers tolerate no more failures than %s"
+            .formatted(count, count - 1);
   }
 
   private String evenCountRemedy(int count) {

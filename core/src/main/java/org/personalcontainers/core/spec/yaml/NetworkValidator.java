@@ -43,10 +43,8 @@ record NetworkValidator(ParseContext context, PartialNodeSpecs nodes) {
     String remedy =
         second instanceof PartialNetworkSpec.Overlay
             ? "use a free subnet such as " + suggester.overlay()
-            : "keep the LAN's subnet, and give "
-                + first.path()
-                + " a free one such as "
-                + suggester.overlay();
+            : "keep the LAN's subnet, and give %s a free one such as %s"
+                .formatted(first.path(), suggester.overlay());
     context.add(
         second.path().key("subnet"),
         range(second) + " overlaps with " + first.path() + " (" + range(first) + ")",
@@ -77,10 +75,8 @@ record NetworkValidator(ParseContext context, PartialNodeSpecs nodes) {
       PartialNetworkSpec.Macvlan first, PartialNetworkSpec.Macvlan second) {
     context.add(
         second.path().key("parent"),
-        second.parent().orElseThrow()
-            + " is already the parent of "
-            + first.path()
-            + ", and the kernel allows only one macvlan network per interface",
+        "%s is already the parent of %s, and the kernel allows only one macvlan network per interface"
+            .formatted(second.parent().orElseThrow(), first.path()),
         "merge the two networks into one, or use another interface such as a VLAN ("
             + second.parent().orElseThrow()
             + ".20)");

@@ -94,13 +94,12 @@ record OverlayValidator(ParseContext context, PartialNodeSpecs nodes, SubnetSugg
   private void reject(KeyPath path, Subnet subnet, PartialNodeSpec node, int others) {
     context.add(
         path,
-        subnet
-            + " contains the address of "
-            + node.path()
-            + " ("
-            + node.address().orElseThrow()
-            + ")"
-            + (others == 0 ? "" : " and " + others + " more"),
+        "%s contains the address of %s (%s)%s"
+            .formatted(
+                subnet,
+                node.path(),
+                node.address().orElseThrow(),
+                others == 0 ? "" : " and " + others + " more"),
         "use a free subnet such as " + suggester.overlay());
   }
 
@@ -109,11 +108,8 @@ record OverlayValidator(ParseContext context, PartialNodeSpecs nodes, SubnetSugg
     context.add(
         node.path().key("address"),
         node.address().orElseThrow() + " is within " + subnet + ", the default for " + path,
-        "set a free subnet, for example networks: {"
-            + NetworksParser.INGRESS_NETWORK
-            + ": {subnet: "
-            + suggester.overlay()
-            + "}}");
+        "set a free subnet, for example networks: {%s: {subnet: %s}}"
+            .formatted(NetworksParser.INGRESS_NETWORK, suggester.overlay()));
   }
 
   private record Reserved(Subnet subnet, String reason) {

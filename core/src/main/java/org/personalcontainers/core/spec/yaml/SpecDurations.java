@@ -25,10 +25,8 @@ final class SpecDurations {
     Duration after = parse(text);
     if (after.compareTo(MIN_FAILOVER) < 0) {
       throw new InvalidValueException(
-          text
-              + " is too short: failover takes three heartbeats, and a heartbeat under "
-              + format(FailoverSpec.MIN_HEARTBEAT)
-              + " can mark healthy nodes as down",
+          "%s is too short: failover takes three heartbeats, and a heartbeat under %s can mark healthy nodes as down"
+              .formatted(text, format(FailoverSpec.MIN_HEARTBEAT)),
           "use " + format(MIN_FAILOVER) + " or more");
     }
     if (after.compareTo(MAX_FAILOVER) > 0) {

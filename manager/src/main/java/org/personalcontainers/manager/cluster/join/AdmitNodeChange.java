@@ -93,10 +93,8 @@ record AdmitNodeChange(
       return nodeSpec.get().address().equals(candidate.address())
           ? new StateChangeRequest.Proposal.Accepted(state, writes)
           : new StateChangeRequest.Proposal.Rejected(
-              "the node's address is "
-                  + nodeSpec.get().address()
-                  + " in cluster.yml, but its join request came from "
-                  + candidate.address());
+              "the node's address is %s in cluster.yml, but its join request came from %s"
+                  .formatted(nodeSpec.get().address(), candidate.address()));
     }
     nodes.put(candidate.name(), NodeSpec.of(candidate.name(), candidate.address()));
     return addToSpec(state, state.spec().withNodes(nodes), writes);

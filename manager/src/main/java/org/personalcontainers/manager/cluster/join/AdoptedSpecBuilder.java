@@ -36,17 +36,14 @@ record AdoptedSpecBuilder(HandBuiltCluster cluster) {
   /** Takes everything that cannot be observed from the defaults. */
   String yaml(ClusterSpec defaults) {
     SortedMap<NodeName, NodeSpec> nodes = new TreeMap<>();
-    cluster
-        .members()
-        .forEach(
-            (name, member) ->
-                nodes.put(
-                    name,
-                    new NodeSpec(
-                        name,
-                        member.address(),
-                        member.node().labels(),
-                        member.node().availability())));
+    for (var entry : cluster.members().entrySet()) {
+      var name = entry.getKey();
+      var member = entry.getValue();
+      nodes.put(
+          name,
+          new NodeSpec(
+              name, member.address(), member.node().labels(), member.node().availability()));
+    }
     ClusterSpec spec = defaults.toBuilder().nodes(nodes).managers(managers()).build();
     for (SwarmNetwork network : cluster.swarm().networks().values()) {
       spec = withNetwork(spec, network);

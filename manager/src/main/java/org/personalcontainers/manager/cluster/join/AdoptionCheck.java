@@ -177,19 +177,16 @@ record AdoptionCheck(HandBuiltCluster cluster, ClusterSpec spec) {
   }
 
   private static void checkOptions(GlusterVolume volume) {
-    volume
-        .options()
-        .forEach(
-            (option, value) -> {
-              Pattern unsupported = UNSUPPORTED_OPTIONS.get(option);
-              if (unsupported != null && unsupported.matcher(value).matches()) {
-                throw refuse(
-                    "volume %s has the unsupported option %s: %s"
-                        .formatted(volume.name(), option, value),
-                    "to turn it off, run: gluster volume reset %s %s"
-                        .formatted(volume.name(), option));
-              }
-            });
+    for (var entry : volume.options().entrySet()) {
+      var option = entry.getKey();
+      var value = entry.getValue();
+      Pattern unsupported = UNSUPPORTED_OPTIONS.get(option);
+      if (unsupported != null && unsupported.matcher(value).matches()) {
+        throw refuse(
+            "volume %s has the unsupported option %s: %s".formatted(volume.name(), option, value),
+            "to turn it off, run: gluster volume reset %s %s".formatted(volume.name(), option));
+      }
+    }
   }
 
   /** A new mount would restart the containers that use the directory underneath it. */

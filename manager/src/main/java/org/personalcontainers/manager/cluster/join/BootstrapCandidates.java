@@ -21,11 +21,9 @@ record BootstrapCandidates(
     SortedMap<NodeName, List<JoinCandidate>> byName = new TreeMap<>();
     List<JoinCandidate> all = new ArrayList<>(report.pending());
     all.addFirst(report.self());
-    all.forEach(
-        candidate ->
-            byName
-                .computeIfAbsent(candidate.node().name(), name -> new ArrayList<>())
-                .add(candidate));
+    for (var candidate : all) {
+      byName.computeIfAbsent(candidate.node().name(), name -> new ArrayList<>()).add(candidate);
+    }
     return new BootstrapCandidates(report, byName);
   }
 

@@ -35,12 +35,8 @@ final class BootstrapException extends RuntimeException {
     return switch (response) {
       case BootstrapClaimResponse.AlreadyClaimed(var cluster, var claimant, var left) ->
           new BootstrapException(
-              "node "
-                  + node
-                  + " is reserved by a bootstrap of cluster \""
-                  + cluster
-                  + "\" that is running on "
-                  + claimant,
+              "node %s is reserved by a bootstrap of cluster \"%s\" that is running on %s"
+                  .formatted(node, cluster, claimant),
               "wait for that bootstrap to finish; if it fails, try again in "
                   + left.toSeconds()
                   + "s",

@@ -104,11 +104,8 @@ record BootstrapProposal(
         .ifPresent(
             joinFileCluster -> {
               throw new InvalidValueException(
-                  "the cluster name is \""
-                      + joinFileCluster
-                      + "\" in join.yml but \""
-                      + spec.cluster()
-                      + "\" in cluster.yml",
+                  "the cluster name is \"%s\" in join.yml but \"%s\" in cluster.yml"
+                      .formatted(joinFileCluster, spec.cluster()),
                   "use the same name in both files");
             });
     if (!spec.nodes().containsKey(candidates.self())) {

@@ -150,8 +150,7 @@ public final class Bootstrapper {
     try {
       BootstrapProposal draft = draft(yaml, adopt);
       String fullYaml = yaml.isPresent() ? draft.yaml() : ClusterYaml.print(draft.spec());
-      ClusterState blank =
-          ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
+      var blank = ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
       ClusterState first = deployStacks.apply(blank, draft.observations()).state();
       return new DryRunResult.Ready(
           fullYaml,
@@ -190,8 +189,7 @@ public final class Bootstrapper {
     List<FileProblem> unknown =
         UnknownSettingCheck.find(draft.yaml(), draft.spec().stacks().values());
     if (unknown.isEmpty()) {
-      ClusterState blank =
-          ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
+      var blank = ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
       return BlockStoreEditor.isMissing(deployStacks.apply(blank, draft.observations()).state())
           ? BootstrapProposal.of(agent, Optional.of(BlockStoreEditor.enable(draft.yaml())), adopt)
           : draft;

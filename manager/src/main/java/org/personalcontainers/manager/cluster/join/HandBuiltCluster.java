@@ -190,10 +190,9 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
     List<LedgerEntry> entries =
         new ArrayList<>(
             List.of(new LedgerEntry.SwarmPending(self), new LedgerEntry.SwarmCreated(swarm.id())));
-    peers()
-        .forEach(
-            member ->
-                entries.add(new LedgerEntry.PeerCreated(member.node().hostname(), member.peer())));
+    for (var member : peers()) {
+      entries.add(new LedgerEntry.PeerCreated(member.node().hostname(), member.peer()));
+    }
     for (NetworkName name : spec.networks().keySet()) {
       if (swarm.networks().get(name) instanceof SwarmNetwork.Macvlan network) {
         configurations(network)

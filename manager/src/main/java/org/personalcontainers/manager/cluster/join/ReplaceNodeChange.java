@@ -39,13 +39,10 @@ record ReplaceNodeChange(
     }
     if (!nodeSpec.get().address().equals(candidate.address())) {
       return new StateChangeRequest.Proposal.Rejected(
-          "the node's address is "
-              + nodeSpec.get().address()
-              + " in cluster.yml, but its join request came from "
-              + candidate.address());
+          "the node's address is %s in cluster.yml, but its join request came from %s"
+              .formatted(nodeSpec.get().address(), candidate.address()));
     }
-    AdmissionRecord record =
-        new AdmissionRecord(candidate, identity, actor, clock.instant(), Optional.empty());
+    var record = new AdmissionRecord(candidate, identity, actor, clock.instant(), Optional.empty());
     List<DocumentWrite> writes = new ArrayList<>();
     writes.add(record.overwrite(document.get().revision()));
     revoke(AdmissionRecord.read(document.get()).key().fingerprint()).ifPresent(writes::add);

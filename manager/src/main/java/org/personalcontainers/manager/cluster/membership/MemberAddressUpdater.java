@@ -82,12 +82,8 @@ record MemberAddressUpdater(
           EventType.MANAGER_ADDRESS_CHANGED, member.node(), "Raft address changed to " + address);
     } else {
       context.logProblem(
-          "cannot change the Raft address of "
-              + member
-              + " to "
-              + address
-              + ": "
-              + result.describe());
+          "cannot change the Raft address of %s to %s: %s"
+              .formatted(member, address, result.describe()));
     }
   }
 }

@@ -96,17 +96,15 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
     PinnedServices pinned = pinnedServices();
     StackRepository stackRepository = StackRepository.of(context);
     List<PlanResponse.Wait> warnings = new ArrayList<>();
-    context
-        .state()
-        .stacks()
-        .forEach(
-            (stack, desired) -> {
-              if (desired instanceof DesiredStack.Running run) {
-                stackRepository.current(stack, run.content()).stream()
-                    .flatMap(record -> pinned.in(record.stack()).stream())
-                    .forEach(service -> warnings.add(stopWarning(stack, service)));
-              }
-            });
+    for (var entry : context.state().stacks().entrySet()) {
+      var stack = entry.getKey();
+      var desired = entry.getValue();
+      if (desired instanceof DesiredStack.Running run) {
+        stackRepository.current(stack, run.content()).stream()
+            .flatMap(record -> pinned.in(record.stack()).stream())
+            .forEach(service -> warnings.add(stopWarning(stack, service)));
+      }
+    }
     return warnings;
   }
 

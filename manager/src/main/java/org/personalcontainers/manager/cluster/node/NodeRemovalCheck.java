@@ -114,11 +114,8 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
     PlanningInput input = context.lastPass().input();
     if (input.status(node).isPresent() || isUp(input)) {
       throw ApiException.conflict(
-          "cannot remove node "
-              + node
-              + ": it is running and has a brick of volume \""
-              + volume
-              + "\"",
+          "cannot remove node %s: it is running and has a brick of volume \"%s\""
+              .formatted(node, volume),
           "to move its bricks to another node and remove it, run: "
               + NodeRemoval.replaceCommand(node));
     }

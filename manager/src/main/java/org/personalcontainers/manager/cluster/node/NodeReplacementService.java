@@ -96,18 +96,15 @@ public record NodeReplacementService(ApiContext context) {
 
   private List<BrickLocation> bricksOn(Ledger ledger, NodeName old, NodeName successor) {
     List<BrickLocation> bricks = new ArrayList<>();
-    ledger
-        .volumes()
-        .forEach(
-            (name, volume) -> {
-              if (volume instanceof VolumeRecord.Created created
-                  && created.bricks().stream().anyMatch(brick -> brick.node().equals(old))) {
-                checkMovable(name, created, old, successor);
-                created.bricks().stream()
-                    .filter(brick -> brick.node().equals(old))
-                    .forEach(bricks::add);
-              }
-            });
+    for (var entry : ledger.volumes().entrySet()) {
+      var name = entry.getKey();
+      var volume = entry.getValue();
+      if (volume instanceof VolumeRecord.Created created
+          && created.bricks().stream().anyMatch(brick -> brick.node().equals(old))) {
+        checkMovable(name, created, old, successor);
+        created.bricks().stream().filter(brick -> brick.node().equals(old)).forEach(bricks::add);
+      }
+    }
     return bricks;
   }
 

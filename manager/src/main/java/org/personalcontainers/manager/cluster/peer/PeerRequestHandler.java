@@ -97,8 +97,7 @@ record PeerRequestHandler(
   }
 
   private static byte[] encode(ServerResponse response) {
-    ForwardedResponse header =
-        new ForwardedResponse(response.status(), response.type(), response.cookie());
+    var header = new ForwardedResponse(response.status(), response.type(), response.cookie());
     return new PeerEnvelope(ForwardedResponse.CODEC.write(header), response.body()).encode();
   }
 }

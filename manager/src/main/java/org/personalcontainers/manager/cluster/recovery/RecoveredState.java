@@ -68,8 +68,7 @@ record RecoveredState(
 
   ClusterState state() {
     ClusterState old = stateOf(before);
-    ClusterState next =
-        new ClusterState(epoch, old.spec(), old.ledger(), Optional.empty(), old.desired());
+    var next = new ClusterState(epoch, old.spec(), old.ledger(), Optional.empty(), old.desired());
     if (lost.isEmpty()) {
       return next;
     }

@@ -57,22 +57,19 @@ record RecoveryLosses(
                 Set.of(SurvivingBricks.Outcome.NO_COPY, SurvivingBricks.Outcome.ARBITER_ONLY)
                     ::contains);
     List<String> warnings = new ArrayList<>();
-    state
-        .ledger()
-        .blocks()
-        .volumes()
-        .forEach(
-            (name, volume) -> {
-              String prefix = "stack %s: block volume %s ".formatted(volume.stack(), name);
-              if (noCopy) {
-                warnings.add(prefix + "has no copy left, so its services stay down");
-              } else if (volume.holder().filter(lost::contains).isPresent()) {
-                warnings.add(
-                    prefix
-                        + "moves from %s to a remaining node, with the data that volume \"%s\" has there"
-                            .formatted(volume.node(), BlockVolumeName.STORE));
-              }
-            });
+    for (var entry : state.ledger().blocks().volumes().entrySet()) {
+      var name = entry.getKey();
+      var volume = entry.getValue();
+      String prefix = "stack %s: block volume %s ".formatted(volume.stack(), name);
+      if (noCopy) {
+        warnings.add(prefix + "has no copy left, so its services stay down");
+      } else if (volume.holder().filter(lost::contains).isPresent()) {
+        warnings.add(
+            prefix
+                + "moves from %s to a remaining node, with the data that volume \"%s\" has there"
+                    .formatted(volume.node(), BlockVolumeName.STORE));
+      }
+    }
     return warnings;
   }
 
@@ -95,27 +92,22 @@ record RecoveryLosses(
             ? "changes from the last seconds before the failure may be missing from the export"
             : "changes to stacks, secrets and users that reached only %s are lost, including the removal of a user"
                 .formatted(NameListFormatter.format(unknown)));
-    copy.unreadable()
-        .forEach(
-            name ->
-                warnings.add(
-                    "the stored document \"%s\" is missing or corrupt, and is lost"
-                        .formatted(name)));
-    state
-        .ledger()
-        .volumes()
-        .forEach(
-            (name, volume) -> {
-              if (volume instanceof VolumeRecord.Local local) {
-                local.created().keySet().stream()
-                    .filter(lost::contains)
-                    .forEach(
-                        node ->
-                            warnings.add(
-                                "volume \"%s\" is not replicated; its files on %s are lost"
-                                    .formatted(name, node)));
-              }
-            });
+    for (var name : copy.unreadable()) {
+      warnings.add("the stored document \"%s\" is missing or corrupt, and is lost".formatted(name));
+    }
+    for (var entry : state.ledger().volumes().entrySet()) {
+      var name = entry.getKey();
+      var volume = entry.getValue();
+      if (volume instanceof VolumeRecord.Local local) {
+        local.created().keySet().stream()
+            .filter(lost::contains)
+            .forEach(
+                node ->
+                    warnings.add(
+                        "volume \"%s\" is not replicated; its files on %s are lost"
+                            .formatted(name, node)));
+      }
+    }
     for (VolumePins.Pin pin : new VolumePins(copy.documents().all()).all()) {
       if (lost.contains(pin.node())) {
         warnings.add(
@@ -125,15 +117,11 @@ record RecoveryLosses(
     }
     warnings.addAll(blockVolumeWarnings());
     if (!lost.isEmpty()) {
-      state
-          .ledger()
-          .operations()
-          .running()
-          .forEach(
-              operation ->
-                  warnings.add(
-                      "operation %s (%s) is still running, and will fail"
-                          .formatted(operation.id(), operation.task().description())));
+      for (var operation : state.ledger().operations().running()) {
+        warnings.add(
+            "operation %s (%s) is still running, and will fail"
+                .formatted(operation.id(), operation.task().description()));
+      }
     }
     return warnings;
   }

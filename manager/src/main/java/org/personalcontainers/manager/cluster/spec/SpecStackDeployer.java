@@ -97,11 +97,9 @@ public record SpecStackDeployer(
   private static SortedMap<NodeName, DockerVolumes> initialVolumes(ClusterState state) {
     SortedMap<NodeName, DockerVolumes> volumes = new TreeMap<>();
     if (!(state.ledger().swarm() instanceof SwarmRecord.Created)) {
-      state
-          .spec()
-          .nodes()
-          .keySet()
-          .forEach(node -> volumes.put(node, new DockerVolumes(List.of())));
+      for (var node : state.spec().nodes().keySet()) {
+        volumes.put(node, new DockerVolumes(List.of()));
+      }
     }
     return volumes;
   }
@@ -116,13 +114,11 @@ public record SpecStackDeployer(
     SortedSet<StackName> names = SpecStackSettings.stacks(state.spec(), state.stacks());
     names.removeIf(name -> before.isPresent() && !hasChangedSpec(name, before.get(), state));
     if (before.filter(old -> !old.ingress().equals(state.spec().ingress())).isPresent()) {
-      repository.running(state.stacks()).entrySet().stream()
-          .filter(
-              stack ->
-                  stack
-                      .getValue()
-                      .hasOutdatedVariables(state.spec(), state.stacks(), stack.getKey()))
-          .forEach(stack -> names.add(stack.getKey()));
+      for (var stack : repository.running(state.stacks()).entrySet()) {
+        if (stack.getValue().hasOutdatedVariables(state.spec(), state.stacks(), stack.getKey())) {
+          names.add(stack.getKey());
+        }
+      }
     }
     SequencedSet<StackName> ordered = new LinkedHashSet<>(names);
     if (names.contains(StackCatalogue.TRACING_STACK)) {
@@ -313,15 +309,13 @@ public record SpecStackDeployer(
   private List<DocumentWrite> withFiles(
       List<DocumentWrite> writes, DeployRequestParser.Parsed parsed) {
     List<DocumentWrite> all = new ArrayList<>(writes);
-    parsed
-        .files()
-        .forEach(
-            (name, text) -> {
-              if (!repository.documents().containsKey(name)) {
-                all.add(
-                    new DocumentWrite.Put(name, DocumentWrite.ABSENT, DocumentContent.of(text)));
-              }
-            });
+    for (var entry : parsed.files().entrySet()) {
+      var name = entry.getKey();
+      var text = entry.getValue();
+      if (!repository.documents().containsKey(name)) {
+        all.add(new DocumentWrite.Put(name, DocumentWrite.ABSENT, DocumentContent.of(text)));
+      }
+    }
     return all;
   }
 }

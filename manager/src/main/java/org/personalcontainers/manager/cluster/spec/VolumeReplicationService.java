@@ -207,12 +207,8 @@ public record VolumeReplicationService(ApiContext context) {
         throw ApiException.conflict(
             "not enough space for a copy of volume \"%s\" in %s on %s: %s; nothing was changed"
                 .formatted(volume.name(), volume.bricks(), node, shortage.get()),
-            "free some space on "
-                + node
-                + ", or delete files from "
-                + volume.mount()
-                + " on "
-                + source.node());
+            "free some space on %s, or delete files from %s on %s"
+                .formatted(node, volume.mount(), source.node()));
       }
     }
   }

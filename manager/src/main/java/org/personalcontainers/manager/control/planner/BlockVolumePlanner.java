@@ -241,10 +241,8 @@ final class BlockVolumePlanner {
               () ->
                   builder.waitFor(
                       subject(volume),
-                      "an active node that has mounted volume "
-                          + BlockVolumeName.STORE
-                          + " and satisfies the constraints of "
-                          + claim.group().services()));
+                      "an active node that has mounted volume %s and satisfies the constraints of %s"
+                          .formatted(BlockVolumeName.STORE, claim.group().services())));
     }
   }
 

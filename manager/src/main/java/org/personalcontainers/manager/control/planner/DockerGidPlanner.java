@@ -181,10 +181,7 @@ final class DockerGidPlanner implements ResourcePlanner {
   private static Reason localFilesConflict(GroupId gid, GroupId desired) {
     return new Reason.Advisory(
         "files in local volumes use GID " + gid + ", but shared volumes use GID " + desired,
-        "run \"groupmod -g "
-            + desired
-            + " docker\" on that node, then chgrp the files with GID "
-            + gid
-            + " to the docker group");
+        "run \"groupmod -g %s docker\" on that node, then chgrp the files with GID %s to the docker group"
+            .formatted(desired, gid));
   }
 }

@@ -49,11 +49,10 @@ final class MacvlanParentCheck {
   private static Reason.NeedsOperator reason(NetworkSpec.Macvlan macvlan, MachineStatus machine) {
     return new Reason.NeedsOperator(
         "parent interface " + macvlan.parent() + " does not exist or has no link",
-        "set parent to "
-            + interfaceInSubnet(macvlan.subnet(), machine).orElse("another interface")
-            + " in cluster.yml if all nodes have that interface; otherwise rename the interface on"
-            + " this node to "
-            + macvlan.parent());
+        "set parent to %s in cluster.yml if all nodes have that interface; otherwise rename the interface on this node to %s"
+            .formatted(
+                interfaceInSubnet(macvlan.subnet(), machine).orElse("another interface"),
+                macvlan.parent()));
   }
 
   /**

@@ -91,21 +91,16 @@ final class MacvlanPlanner implements ResourcePlanner {
 
   private static Reason outsidePool(NetworkSpec.Macvlan macvlan, Subnet range) {
     return new Reason.NeedsOperator(
-        "the node's container IP range "
-            + range
-            + " is outside the network's address pool "
-            + macvlan.pool(),
+        "the node's container IP range %s is outside the network's address pool %s"
+            .formatted(range, macvlan.pool()),
         "an assigned range cannot change: in cluster.yml, set a pool that contains this range, or"
             + " give the network a new name");
   }
 
   private static Reason exhausted(NetworkSpec.Macvlan macvlan) {
     return new Reason.NeedsOperator(
-        "pool "
-            + macvlan.pool()
-            + " of network "
-            + macvlan.name()
-            + " has no free container IP range for this node",
+        "pool %s of network %s has no free container IP range for this node"
+            .formatted(macvlan.pool(), macvlan.name()),
         "give the network a larger pool in cluster.yml");
   }
 
@@ -153,10 +148,8 @@ final class MacvlanPlanner implements ResourcePlanner {
 
   private static Reason mismatch(MacvlanNodeConfig desired, MacvlanNodeConfig actual) {
     return new Reason.NeedsOperator(
-        "network "
-            + desired.name()
-            + " exists but does not match cluster.yml: it has "
-            + differences(desired, actual),
+        "network %s exists but does not match cluster.yml: it has %s"
+            .formatted(desired.name(), differences(desired, actual)),
         "to recreate it, stop the services that use it and run on that node: docker network rm "
             + desired.name());
   }

@@ -103,9 +103,7 @@ final class StackPlanner implements ResourcePlanner {
           Optional<StackStatus> actual = Optional.ofNullable(observed.get(name));
           switch (desired) {
             case DesiredStack.Running run -> compare(name, run, actual, prerequisites, builder);
-            case DesiredStack.Removed removed ->
-                actual.ifPresent(running -> remove(name, running, prerequisites, builder));
-            case DesiredStack.Stopped stopped ->
+            case DesiredStack.Removed _, DesiredStack.Stopped _ ->
                 actual.ifPresent(running -> remove(name, running, prerequisites, builder));
           }
         });
@@ -182,10 +180,9 @@ final class StackPlanner implements ResourcePlanner {
 
   private static Reason rolledBack(StackName stack, ServiceName name, ServiceStatus service) {
     return new Reason.NeedsOperator(
-        "service "
-            + name
-            + " failed to start and was rolled back: "
-            + service.error().map(TaskError::message).orElse("swarm reported no error"),
+        "service %s failed to start and was rolled back: %s"
+            .formatted(
+                name, service.error().map(TaskError::message).orElse("swarm reported no error")),
         "fix the problem and run: pcctl stack deploy FILE --name "
             + stack
             + rollbackHint(stack, service));

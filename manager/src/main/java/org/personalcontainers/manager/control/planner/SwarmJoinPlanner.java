@@ -76,8 +76,7 @@ final class SwarmJoinPlanner {
   }
 
   private void planWithView(SwarmView view) {
-    SwarmManagerPlanner managerPlanner =
-        new SwarmManagerPlanner(input, view, outsideNames(), builder);
+    var managerPlanner = new SwarmManagerPlanner(input, view, outsideNames(), builder);
     SwarmManagerPlanner.Changes changes = managerPlanner.plan();
     Optional<NodeName> via = ExecutingManagerSelector.select(input, view, changes.leaving());
     for (NodeSpec node : outside) {

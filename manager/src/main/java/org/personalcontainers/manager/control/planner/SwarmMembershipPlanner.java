@@ -132,10 +132,8 @@ final class SwarmMembershipPlanner implements ResourcePlanner {
   private static Reason initNodeNotInSpec(NodeName node) {
     return new Reason.NeedsOperator(
         "the swarm was going to be initialized on " + node + ", which is no longer in cluster.yml",
-        "add "
-            + node
-            + " to cluster.yml again until the swarm exists, or approve creating the swarm on"
-            + " another node");
+        "add %s to cluster.yml again until the swarm exists, or approve creating the swarm on another node"
+            .formatted(node));
   }
 
   private static void initialize(

@@ -125,10 +125,8 @@ final class SwarmNodePlanner implements ResourcePlanner {
       SwarmView view, NodeSpec node, SwarmNode member, IpAddress address) {
     Reason.NeedsOperator mismatch =
         new Reason.NeedsOperator(
-            "the node's swarm address is "
-                + address
-                + ", but cluster.yml specifies "
-                + node.address(),
+            "the node's swarm address is %s, but cluster.yml specifies %s"
+                .formatted(address, node.address()),
             rejoinRemedy(view, node, member));
     return view.cluster().nodes().size() == 1
         ? new Reason.Advisory(mismatch.problem(), mismatch.remedy())

@@ -133,8 +133,7 @@ public final class Reconciler {
   }
 
   private void start() {
-    LeaderLoop loop =
-        new LeaderLoop(dependencies, approvals, higherFence, term, this::scheduleRestart);
+    var loop = new LeaderLoop(dependencies, approvals, higherFence, term, this::scheduleRestart);
     leaderLoop = Optional.of(loop);
     loop.start();
   }

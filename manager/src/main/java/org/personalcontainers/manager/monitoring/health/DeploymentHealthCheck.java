@@ -18,15 +18,13 @@ import org.personalcontainers.core.status.ServiceStatus;
 final class DeploymentHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    input
-        .cluster()
-        .stacks()
-        .forEach(
-            (stack, desired) -> {
-              if (desired instanceof DesiredStack.Running run) {
-                check(stack, run, failedUpdates(input, stack, run), findings);
-              }
-            });
+    for (var entry : input.cluster().stacks().entrySet()) {
+      var stack = entry.getKey();
+      var desired = entry.getValue();
+      if (desired instanceof DesiredStack.Running run) {
+        check(stack, run, failedUpdates(input, stack, run), findings);
+      }
+    }
   }
 
   private static void check(

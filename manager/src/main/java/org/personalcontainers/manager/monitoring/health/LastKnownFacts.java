@@ -49,35 +49,33 @@ final class LastKnownFacts {
     nodes.values().removeIf(old -> old.time().plus(MAX_AGE).isBefore(now));
     SortedMap<NodeName, Observation> observations = new TreeMap<>(input.observations());
     SortedMap<NodeName, Duration> slow = new TreeMap<>();
-    input
-        .observations()
-        .forEach(
-            (node, observation) -> {
-              Remembered old = nodes.get(node);
-              switch (observation) {
-                case Observation.Reachable(NodeStatus status, var jobs) -> {
-                  NodeStatus filled =
-                      old != null && status.timedOut().isPresent()
-                          ? merge(status, old.status(), input)
-                          : status;
-                  if (old == null || filled.equals(status)) {
-                    nodes.put(node, new Remembered(status, now));
-                  } else {
-                    observations.put(node, new Observation.Reachable(filled, jobs));
-                    slow.put(node, Duration.between(old.time(), now));
-                  }
-                }
-                case Observation.Unreachable _ when !isBusy.test(node) -> nodes.remove(node);
-                case Observation.Unreachable(_, Duration missingFor, _) -> {
-                  slow.put(node, old == null ? missingFor : Duration.between(old.time(), now));
-                  if (old != null) {
-                    NodeStatus filled =
-                        merge(NodeStatus.builder(node).build(), old.status(), input);
-                    observations.put(node, new Observation.Reachable(filled, List.of()));
-                  }
-                }
-              }
-            });
+    for (var entry : input.observations().entrySet()) {
+      var node = entry.getKey();
+      var observation = entry.getValue();
+      Remembered old = nodes.get(node);
+      switch (observation) {
+        case Observation.Reachable(NodeStatus status, var jobs) -> {
+          NodeStatus filled =
+              old != null && status.timedOut().isPresent()
+                  ? merge(status, old.status(), input)
+                  : status;
+          if (old == null || filled.equals(status)) {
+            nodes.put(node, new Remembered(status, now));
+          } else {
+            observations.put(node, new Observation.Reachable(filled, jobs));
+            slow.put(node, Duration.between(old.time(), now));
+          }
+        }
+        case Observation.Unreachable _ when !isBusy.test(node) -> nodes.remove(node);
+        case Observation.Unreachable(_, Duration missingFor, _) -> {
+          slow.put(node, old == null ? missingFor : Duration.between(old.time(), now));
+          if (old != null) {
+            NodeStatus filled = merge(NodeStatus.builder(node).build(), old.status(), input);
+            observations.put(node, new Observation.Reachable(filled, List.of()));
+          }
+        }
+      }
+    }
     return slow.isEmpty() ? snapshot : snapshot.withLastKnown(observations, slow);
   }
 

@@ -15,15 +15,13 @@ final class ManagerHealthCheck implements HealthCheck {
 
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    input
-        .problems()
-        .managers()
-        .forEach(
-            (node, problem) -> {
-              if (!findings.explainsOutageOf(node)) {
-                reportUnreachable(node, problem, input, findings);
-              }
-            });
+    for (var entry : input.problems().managers().entrySet()) {
+      var node = entry.getKey();
+      var problem = entry.getValue();
+      if (!findings.explainsOutageOf(node)) {
+        reportUnreachable(node, problem, input, findings);
+      }
+    }
     for (ClusterStatus.Manager manager : input.status().managers()) {
       if (isLogDamaged(manager.node(), input)) {
         reportDamagedLog(manager.node(), input, findings);

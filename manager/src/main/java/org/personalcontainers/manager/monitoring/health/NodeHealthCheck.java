@@ -123,8 +123,7 @@ final class NodeHealthCheck implements HealthCheck {
 
   /** The observations of a former leader do not show that its own node has failed since. */
   private static Optional<String> lostLeader(NodeName node, HealthInput input) {
-    ClusterStatus.Manager lost =
-        new ClusterStatus.Manager(node, ClusterStatus.ManagerState.UNREACHABLE);
+    var lost = new ClusterStatus.Manager(node, ClusterStatus.ManagerState.UNREACHABLE);
     return input
         .status()
         .cached()

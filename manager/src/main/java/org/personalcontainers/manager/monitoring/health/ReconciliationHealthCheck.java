@@ -86,13 +86,11 @@ final class ReconciliationHealthCheck implements HealthCheck {
                         PlanResponse.Kind.MANUAL_ACTION,
                         result.problem(),
                         Optional.of(result.remedy()))));
-    input
-        .problems()
-        .delayed()
-        .forEach(
-            (step, result) ->
-                steps.add(
-                    failing(step, PlanResponse.Kind.NODE, result.problem(), Optional.empty())));
+    for (var entry : input.problems().delayed().entrySet()) {
+      var step = entry.getKey();
+      var result = entry.getValue();
+      steps.add(failing(step, PlanResponse.Kind.NODE, result.problem(), Optional.empty()));
+    }
     return Stream.concat(
             input.plan().waiting().stream()
                 .filter(item -> !OperationHealthCheck.explains(item, findings))

@@ -72,22 +72,18 @@ final class ServiceHealthCheck implements HealthCheck {
                 found -> found instanceof DesiredStack.Running run ? run.gate() : Optional.empty())
             .filter(gate -> gate.status() == HealthGate.Status.PENDING)
             .isPresent();
-    status
-        .services()
-        .forEach(
-            (name, service) -> {
-              String logs =
-                  status.isManaged()
-                      ? "pcctl stack logs " + stack + " " + name
-                      : "docker service logs " + stack + "_" + name;
-              String tasks =
-                  status.isManaged()
-                      ? "pcctl stack ps " + stack
-                      : "docker stack ps --no-trunc " + stack;
-              new ServiceEvaluation(
-                      input, findings, stack, stack + "_" + name, service, logs, tasks)
-                  .run(isDeploying);
-            });
+    for (var entry : status.services().entrySet()) {
+      var name = entry.getKey();
+      var service = entry.getValue();
+      String logs =
+          status.isManaged()
+              ? "pcctl stack logs " + stack + " " + name
+              : "docker service logs " + stack + "_" + name;
+      String tasks =
+          status.isManaged() ? "pcctl stack ps " + stack : "docker stack ps --no-trunc " + stack;
+      new ServiceEvaluation(input, findings, stack, stack + "_" + name, service, logs, tasks)
+          .run(isDeploying);
+    }
   }
 
   private record ServiceEvaluation(

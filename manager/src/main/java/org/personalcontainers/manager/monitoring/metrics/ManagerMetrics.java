@@ -285,14 +285,9 @@ public final class ManagerMetrics implements RequestHandler {
   private static List<Row<?>> pendingHealRows(PlanningInput input) {
     List<Row<?>> rows = new ArrayList<>();
     if (input.spec().storage().driver() == StorageSpec.Driver.GLUSTER) {
-      input
-          .spec()
-          .storage()
-          .volumes()
-          .keySet()
-          .forEach(
-              volume ->
-                  rows.add(Row.of(Tags.of("volume", volume.value()), pendingHeals(input, volume))));
+      for (var volume : input.spec().storage().volumes().keySet()) {
+        rows.add(Row.of(Tags.of("volume", volume.value()), pendingHeals(input, volume)));
+      }
     }
     return rows;
   }

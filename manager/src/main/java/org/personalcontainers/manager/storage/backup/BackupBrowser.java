@@ -65,17 +65,12 @@ public final class BackupBrowser {
     for (Source source : sources(path)) {
       BackupFiles found = list(source);
       truncated |= found.truncated();
-      found
-          .entries()
-          .forEach(
-              it ->
-                  entries.putIfAbsent(
-                      it.path(),
-                      new BackupFiles.Entry(
-                          path.replaceFirst("/$", "") + it.path(),
-                          it.type(),
-                          it.bytes(),
-                          it.modified())));
+      for (var it : found.entries()) {
+        entries.putIfAbsent(
+            it.path(),
+            new BackupFiles.Entry(
+                path.replaceFirst("/$", "") + it.path(), it.type(), it.bytes(), it.modified()));
+      }
     }
     return new BackupFiles(List.copyOf(entries.values()), truncated);
   }

@@ -387,12 +387,9 @@ public final class BackupController {
       throws InterruptedException {
     Instant now = context.clock().instant();
     List<SavedPart> parts = new ArrayList<>();
-    progress
-        .resultsOf(BackupJob.SavePart.class)
-        .forEach(
-            json ->
-                parts.add(
-                    JsonCodec.stored(SavedPart.class).read(json.getBytes(StandardCharsets.UTF_8))));
+    for (var json : progress.resultsOf(BackupJob.SavePart.class)) {
+      parts.add(JsonCodec.stored(SavedPart.class).read(json.getBytes(StandardCharsets.UTF_8)));
+    }
     List<String> warnings =
         parts.stream().flatMap(part -> part.warnings().stream()).limit(3).toList();
     progress.jobs(BackupJob.TestPart.class).forEach(job -> parts.add(job.saved()));

@@ -265,16 +265,10 @@ final class BackupJobList {
 
   BackupProgress prune(BackupSpec spec) {
     SortedMap<StackName, List<Integer>> revisions = new TreeMap<>();
-    state
-        .stacks()
-        .keySet()
-        .forEach(
-            name ->
-                revisions.put(
-                    name,
-                    data.repository().revisions(name).stream()
-                        .map(StackRevision::number)
-                        .toList()));
+    for (var name : state.stacks().keySet()) {
+      revisions.put(
+          name, data.repository().revisions(name).stream().map(StackRevision::number).toList());
+    }
     add(
         new BackupJob.Forget(spec.keep(), spec.timeZone(), revisions),
         Optional.empty(),

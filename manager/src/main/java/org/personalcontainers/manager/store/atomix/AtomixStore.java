@@ -159,10 +159,9 @@ public final class AtomixStore implements DocumentStore {
     SortedMap<MemberId, FollowerProgress> followers = new TreeMap<>();
     if (role() instanceof RaftRole.Leader) {
       long committed = node.appliedIndex();
-      members()
-          .keySet()
-          .forEach(
-              member -> followers.put(member, node.followerTracker().progress(member, committed)));
+      for (var member : members().keySet()) {
+        followers.put(member, node.followerTracker().progress(member, committed));
+      }
       followers.remove(settings.self());
     }
     return followers;

@@ -50,8 +50,7 @@ final class DurableSnapshotStore implements SnapshotStore {
    * only data left.
    */
   static DurableSnapshotStore open(Path directory, FileStorage storage) throws IOException {
-    DurableSnapshotStore snapshots =
-        new DurableSnapshotStore(AtomicFiles.createDirectory(directory), storage);
+    var snapshots = new DurableSnapshotStore(AtomicFiles.createDirectory(directory), storage);
     for (Path file : snapshots.files()) {
       if (AtomicFiles.isTemporary(file)) {
         storage.remove(file);

@@ -92,8 +92,7 @@ public final class EventRepository {
     Optional<StoredSegment> head = last.filter(StoredSegment::isAppendable);
     long id = last.map(StoredSegment::nextId).orElse(1L);
     List<EventRecord> events = new ArrayList<>(head.map(StoredSegment::events).orElse(List.of()));
-    DocumentName name =
-        DocumentName.of(KIND, String.format(Locale.ROOT, "%012d", id - events.size()));
+    var name = DocumentName.of(KIND, String.format(Locale.ROOT, "%012d", id - events.size()));
     byte[] content = {};
     for (int i = 0; i < pending.size() && content.length < SEGMENT_BYTES; i++) {
       events.add(new EventRecord(pending.get(i).key(), pending.get(i).event().withId(id + i)));

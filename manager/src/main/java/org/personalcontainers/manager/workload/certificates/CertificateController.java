@@ -103,8 +103,7 @@ public final class CertificateController implements AutoCloseable {
   /** Orders that are backing off, possibly forever, do not shorten the interval. */
   private boolean hasDueOrder() {
     Instant now = dependencies.clock().instant();
-    CertificateRepository certificateRepository =
-        new CertificateRepository(dependencies.store().all());
+    var certificateRepository = new CertificateRepository(dependencies.store().all());
     return certificateRepository.orders().values().stream().anyMatch(order -> order.isDue(now));
   }
 
@@ -119,8 +118,7 @@ public final class CertificateController implements AutoCloseable {
   }
 
   private void reconcile(PlanningInput input) throws InterruptedException {
-    CertificateRepository certificateRepository =
-        new CertificateRepository(dependencies.store().all());
+    var certificateRepository = new CertificateRepository(dependencies.store().all());
     WildcardCoverage wildcards =
         new WildcardCoverage(
             input.spec().ingress(), certificateRepository, dependencies.clock().instant());

@@ -286,8 +286,7 @@ final class CertificatePass {
    */
   private void finalizeWhenNodesAreReady(CertificatePlanner.Action.FinalizeOrder action)
       throws InterruptedException {
-    ReachableIngressNodes responders =
-        ReachableIngressNodes.of(input, repository().bundle().content());
+    var responders = ReachableIngressNodes.of(input, repository().bundle().content());
     boolean timedOut =
         waitTimer.hasTimedOut(action.placement().order(), responders.outdated(), clock.instant());
     if (!responders.areReady() && !timedOut) {
@@ -360,10 +359,8 @@ final class CertificatePass {
     recordEvent(
         EventType.CERTIFICATE_ISSUED,
         name,
-        "certificate for "
-            + name
-            + " issued, valid until "
-            + issued.until().truncatedTo(ChronoUnit.SECONDS));
+        "certificate for %s issued, valid until %s"
+            .formatted(name, issued.until().truncatedTo(ChronoUnit.SECONDS)));
   }
 
   /** Keeps the order, to be placed again later, because a trusted certificate is still needed. */

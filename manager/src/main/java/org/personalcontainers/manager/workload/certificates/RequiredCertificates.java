@@ -29,8 +29,7 @@ public final class RequiredCertificates {
       StackRepository stackRepository,
       CertificateRepository certificateRepository,
       Instant now) {
-    WildcardCoverage wildcards =
-        new WildcardCoverage(input.spec().ingress(), certificateRepository, now);
+    var wildcards = new WildcardCoverage(input.spec().ingress(), certificateRepository, now);
     return wildcards.uncovered(all(input, stackRepository));
   }
 
@@ -101,10 +100,9 @@ public final class RequiredCertificates {
                 stackRepository.rendered(name, run.content()).ifPresent(running::add);
               }
             });
-    FallbackRevisions.of(input)
-        .revisions(stackRepository)
-        .values()
-        .forEach(revision -> running.add(revision.stack()));
+    for (var revision : FallbackRevisions.of(input).revisions(stackRepository).values()) {
+      running.add(revision.stack());
+    }
     return running;
   }
 

@@ -34,21 +34,19 @@ public record VolumeLocationCheck(ClusterState state, StackRepository repository
   }
 
   private void checkUnclaimed(BlockVolumeName volume) {
-    state
-        .stacks()
-        .forEach(
-            (other, desired) -> {
-              if (!other.equals(name)
-                  && desired instanceof DesiredStack.Running run
-                  && run.blockVolumeGroups().stream()
-                      .anyMatch(group -> group.volumes().contains(volume))) {
-                throw ApiException.conflict(
-                    "stack \"%s\" uses block volume %s, and only one stack can use it at a time"
-                        .formatted(other, volume),
-                    "choose another volume name, put the services into one stack, or make the volume local with: pcctl volume move "
-                        + volume
-                        + " --to local");
-              }
-            });
+    for (var entry : state.stacks().entrySet()) {
+      var other = entry.getKey();
+      var desired = entry.getValue();
+      if (!other.equals(name)
+          && desired instanceof DesiredStack.Running run
+          && run.blockVolumeGroups().stream().anyMatch(group -> group.volumes().contains(volume))) {
+        throw ApiException.conflict(
+            "stack \"%s\" uses block volume %s, and only one stack can use it at a time"
+                .formatted(other, volume),
+            "choose another volume name, put the services into one stack, or make the volume local with: pcctl volume move "
+                + volume
+                + " --to local");
+      }
+    }
   }
 }

@@ -180,15 +180,12 @@ public record CatalogueStack(
       VariableValues values) {
     SortedMap<BindSourcePath, DeployStackRequest.BindSource> binds = new TreeMap<>();
     if (ComposeYaml.parse(name.value(), text, values) instanceof ComposeParseResult.Parsed parsed) {
-      parsed
-          .file()
-          .localBindSources()
-          .forEach(
-              path ->
-                  binds.put(
-                      path,
-                      new DeployStackRequest.BindSource(
-                          DeployStackRequest.SourceType.NONE, Optional.empty())));
+      for (var path : parsed.file().localBindSources()) {
+        binds.put(
+            path,
+            new DeployStackRequest.BindSource(
+                DeployStackRequest.SourceType.NONE, Optional.empty()));
+      }
     }
     return binds;
   }

@@ -275,11 +275,8 @@ public record DeployRequestParser(
         .filter(variable -> !request.text().contains(variable.value()))
         .map(
             unused ->
-                "cluster.yml sets "
-                    + unused
-                    + " for stack "
-                    + name
-                    + ", but the stack does not use it")
+                "cluster.yml sets %s for stack %s, but the stack does not use it"
+                    .formatted(unused, name))
         .forEach(warnings::add);
     return warnings;
   }
@@ -316,10 +313,8 @@ public record DeployRequestParser(
     return switch (ComposeYaml.render(file, name, files, repository.secrets())) {
       case RenderResult.MissingFiles(List<LocalFilePath> paths) ->
           throw ApiException.badRequest(
-              "files referenced by "
-                  + request.file()
-                  + " are missing from the request: "
-                  + NameListFormatter.format(paths),
+              "files referenced by %s are missing from the request: %s"
+                  .formatted(request.file(), NameListFormatter.format(paths)),
               "check that pcctl and the manager have the same version");
       case RenderResult.Invalid(List<FileProblem> inEnvFiles) ->
           throw ApiException.invalidStack(

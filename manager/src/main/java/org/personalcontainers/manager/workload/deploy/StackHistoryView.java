@@ -123,8 +123,7 @@ public record StackHistoryView(ApiContext context, StackName name) {
    * only admins see its value.
    */
   private static SortedMap<VariableName, String> settings(StackRevision revision, UserRole role) {
-    VariableValues declared =
-        VariableValues.merge(revision.specSettings().values(), revision.settingValues());
+    var declared = VariableValues.merge(revision.specSettings().values(), revision.settingValues());
     SortedMap<VariableName, String> settings = new TreeMap<>();
     VariableValues.merge(declared, revision.values())
         .byName()

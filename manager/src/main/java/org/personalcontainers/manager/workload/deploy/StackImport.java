@@ -194,39 +194,37 @@ public record StackImport(
     ClusterState state = context.state();
     StackRepository repository = StackRepository.of(context);
     SortedMap<SecretName, SecretRecord> restored = new TreeMap<>();
-    saved
-        .all()
-        .forEach(
-            (secret, stored) -> {
-              SecretRecord old = stored.record().orElseThrow();
-              Optional<SecretRecord> current =
-                  new SecretRepository(repository.documents())
-                      .find(secret)
-                      .flatMap(SecretRepository.StoredSecret::record);
-              boolean isShared =
-                  state.spec().notifiesWith(secret)
-                      || state.stacks().keySet().stream()
-                          .filter(other -> !other.equals(name))
-                          .flatMap(
-                              other -> new StackUpdater(context, other).currentRevision().stream())
-                          .anyMatch(other -> other.secretUses().references().containsKey(secret));
-              if (current.filter(it -> !it.owner().equals(old.owner()) && isShared).isPresent()) {
-                throw ApiException.conflict(
-                    "secret \"%s\" has another owner than in the backup".formatted(secret),
-                    "let the other stacks use another secret, or get the files with pcctl backup download");
-              }
-              if (current.isEmpty()) {
-                restored.put(secret, old);
-              } else if (!current.get().value().equals(old.value())) {
-                warnings.add(
-                    "secret "
-                        + secret
-                        + (isShared
-                            ? " has changed since the backup, and keeps its value because it has other users"
-                            : " gets the value that it had in the backup"));
-                restored.compute(secret, (_, _) -> isShared ? null : old.after(current.get()));
-              }
-            });
+    for (var entry : saved.all().entrySet()) {
+      var secret = entry.getKey();
+      var stored = entry.getValue();
+      SecretRecord old = stored.record().orElseThrow();
+      Optional<SecretRecord> current =
+          new SecretRepository(repository.documents())
+              .find(secret)
+              .flatMap(SecretRepository.StoredSecret::record);
+      boolean isShared =
+          state.spec().notifiesWith(secret)
+              || state.stacks().keySet().stream()
+                  .filter(other -> !other.equals(name))
+                  .flatMap(other -> new StackUpdater(context, other).currentRevision().stream())
+                  .anyMatch(other -> other.secretUses().references().containsKey(secret));
+      if (current.filter(it -> !it.owner().equals(old.owner()) && isShared).isPresent()) {
+        throw ApiException.conflict(
+            "secret \"%s\" has another owner than in the backup".formatted(secret),
+            "let the other stacks use another secret, or get the files with pcctl backup download");
+      }
+      if (current.isEmpty()) {
+        restored.put(secret, old);
+      } else if (!current.get().value().equals(old.value())) {
+        warnings.add(
+            "secret "
+                + secret
+                + (isShared
+                    ? " has changed since the backup, and keeps its value because it has other users"
+                    : " gets the value that it had in the backup"));
+        restored.compute(secret, (_, _) -> isShared ? null : old.after(current.get()));
+      }
+    }
     return restored;
   }
 

@@ -70,8 +70,7 @@ public record VolumeRelocation(
           put.name(), new StoredDocument(put.name(), put.expectedRevision(), put.content()));
     }
     StackRepository repository = new StackRepository(recorded);
-    VolumePlacement placement =
-        VolumePlacement.fromRecords(input, repository, Collections.emptySortedMap());
+    var placement = VolumePlacement.fromRecords(input, repository, Collections.emptySortedMap());
     var parser =
         new DeployRequestParser(
             repository, name, current.specSettings(), Optional.of(current), placement);

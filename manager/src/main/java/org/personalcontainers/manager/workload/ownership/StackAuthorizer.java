@@ -369,10 +369,8 @@ public record StackAuthorizer(
     return ApiException.forbidden(
         "%s does not own stack \"%s\", or the data that exists under this name"
             .formatted(caller.name(), name),
-        "choose another name, or ask an admin to run: pcctl stack owner "
-            + name
-            + " "
-            + caller.name());
+        "choose another name, or ask an admin to run: pcctl stack owner %s %s"
+            .formatted(name, caller.name()));
   }
 
   private static void reject(String message, Stream<String> problems, String remedy) {

@@ -60,10 +60,9 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     if (apiRequest.isDryRun()) {
       return preview.toResponse(Outcome.DRY_RUN);
     }
-    preview
-        .redeployed()
-        .keySet()
-        .forEach(stack -> new StackStateLookup(context, stack).checkObserved());
+    for (var stack : preview.redeployed().keySet()) {
+      new StackStateLookup(context, stack).checkObserved();
+    }
     SetSecretChange change = new SetSecretChange(stored, record, preview);
     context.changeReadingStore(
         state -> {
@@ -164,8 +163,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
 
   private SecretRecord newRecord(
       String content, Optional<SecretRepository.StoredSecret> stored, RequestContext apiRequest) {
-    SecretRecord created =
-        SecretRecord.of(content, context.clock().instant(), apiRequest.caller(), RANDOM);
+    var created = SecretRecord.of(content, context.clock().instant(), apiRequest.caller(), RANDOM);
     return stored
         .flatMap(SecretRepository.StoredSecret::record)
         .map(created::after)
@@ -224,10 +222,8 @@ public record SecretUpdater(ApiContext context, SecretName name) {
         state.spec().ingress().dns().map(dns -> dns.zonesUsing(name)).orElse(List.of());
     if (!zones.isEmpty()) {
       throw ApiException.conflict(
-          "secret \""
-              + name
-              + "\" is in use by these DNS zones: "
-              + NameListFormatter.format(zones),
+          "secret \"%s\" is in use by these DNS zones: %s"
+              .formatted(name, NameListFormatter.format(zones)),
           "first remove those zones from ingress.zones in cluster.yml: pcctl cluster edit");
     }
   }

@@ -254,18 +254,14 @@ public final class BackupCoverage {
                 Optional.empty(), mount, "each node has its own copy, and only one is backed up"));
       }
     }
-    new VolumePins(data.repository().documents())
-        .entries().stream()
-            .filter(
-                entry ->
-                    entry.kind() != StorageKind.SHARED
-                        && uses.stream()
-                            .noneMatch(use -> use.mount().volume().equals(entry.volume())))
-            .forEach(
-                entry ->
-                    missing.add(
-                        new BackupStatus.NotCovered(
-                            Optional.empty(), entry.volume(), "no stack uses the volume")));
+    for (var entry : new VolumePins(data.repository().documents()).entries()) {
+      if (entry.kind() != StorageKind.SHARED
+          && uses.stream().noneMatch(use -> use.mount().volume().equals(entry.volume()))) {
+        missing.add(
+            new BackupStatus.NotCovered(
+                Optional.empty(), entry.volume(), "no stack uses the volume"));
+      }
+    }
     return new Covered(parts, missing, false);
   }
 }

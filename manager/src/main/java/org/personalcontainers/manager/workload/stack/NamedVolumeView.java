@@ -88,38 +88,34 @@ public record NamedVolumeView(ApiContext context) {
     BlockPlacement placement = new BlockPlacement(input);
     Copies copies = Copies.of(input, BlockVolumeName.STORE_MOUNT);
     List<NamedVolume> volumes = new ArrayList<>();
-    input
-        .ledger()
-        .blocks()
-        .volumes()
-        .forEach(
-            (name, record) -> {
-              Optional<BlockStatus> status = record.holder().flatMap(placement::status);
-              Optional<BlockStatus.Device> device =
-                  status
-                      .flatMap(known -> known.device(name))
-                      .filter(found -> found.state() == BlockStatus.State.MOUNTED);
-              Optional<BlockPlacement.Claim> claim =
-                  Optional.ofNullable(placement.claims().get(name));
-              NamedState needed =
-                  device.isPresent() && placement.belongsOn(name, record.node())
-                      ? NamedState.IN_USE
-                      : NamedState.ATTACHING;
-              volumes.add(
-                  new NamedVolume(
-                      name.value(),
-                      StorageKind.BLOCK,
-                      record.holder(),
-                      Optional.of(record.stack().value()),
-                      device.map(BlockStatus.Device::sizeBytes),
-                      device.map(BlockStatus.Device::usedPercent),
-                      claim.map(found -> found.group().limitBytes().get(name)),
-                      copies.configured(),
-                      copies.online(),
-                      record.held() && status.isEmpty()
-                          ? NamedState.UNREACHABLE
-                          : claim.map(_ -> needed).orElse(NamedState.UNUSED)));
-            });
+    for (var entry : input.ledger().blocks().volumes().entrySet()) {
+      var name = entry.getKey();
+      var record = entry.getValue();
+      Optional<BlockStatus> status = record.holder().flatMap(placement::status);
+      Optional<BlockStatus.Device> device =
+          status
+              .flatMap(known -> known.device(name))
+              .filter(found -> found.state() == BlockStatus.State.MOUNTED);
+      Optional<BlockPlacement.Claim> claim = Optional.ofNullable(placement.claims().get(name));
+      NamedState needed =
+          device.isPresent() && placement.belongsOn(name, record.node())
+              ? NamedState.IN_USE
+              : NamedState.ATTACHING;
+      volumes.add(
+          new NamedVolume(
+              name.value(),
+              StorageKind.BLOCK,
+              record.holder(),
+              Optional.of(record.stack().value()),
+              device.map(BlockStatus.Device::sizeBytes),
+              device.map(BlockStatus.Device::usedPercent),
+              claim.map(found -> found.group().limitBytes().get(name)),
+              copies.configured(),
+              copies.online(),
+              record.held() && status.isEmpty()
+                  ? NamedState.UNREACHABLE
+                  : claim.map(_ -> needed).orElse(NamedState.UNUSED)));
+    }
     return volumes;
   }
 

@@ -243,12 +243,11 @@ public record StackListBuilder(
       if (file.mode(service.name()).equals("global")) {
         continue;
       }
-      service.metadata().constraints().stream()
-          .filter(it -> !it.contains(BlockVolumeName.LABEL_PREFIX))
-          .forEach(
-              it ->
-                  parts.add(
-                      Optional.of(false).filter(_ -> it.matches(" *node\\.(hostname|id) *==.*"))));
+      for (var it : service.metadata().constraints()) {
+        if (!it.contains(BlockVolumeName.LABEL_PREFIX)) {
+          parts.add(Optional.of(false).filter(_ -> it.matches(" *node\\.(hostname|id) *==.*")));
+        }
+      }
       for (int i = 0; i < service.resources().mounts().size(); i++) {
         if (!(service.resources().mounts().get(i) instanceof ServiceMount.Ephemeral)) {
           parts.add(

@@ -159,8 +159,7 @@ public record VolumePins(SortedMap<DocumentName, StoredDocument> documents) {
         Optional.ofNullable(documents.get(name))
             .map(StoredDocument::revision)
             .orElse(DocumentWrite.ABSENT);
-    DocumentContent content =
-        DocumentContent.of(CODEC.write(new StoredPins(List.copyOf(entries.values()))));
+    var content = DocumentContent.of(CODEC.write(new StoredPins(List.copyOf(entries.values()))));
     return entries.equals(of(stack))
         ? List.of()
         : List.of(new DocumentWrite.Put(name, revision, content));

@@ -81,12 +81,10 @@ final class PendingPeerRequests {
 
   /** Fails all requests to a member that has left. */
   void onMemberLeft(NodeName member) {
-    pending.values().stream()
-        .filter(request -> request.recipient().equals(member))
-        .forEach(
-            request ->
-                request
-                    .response()
-                    .completeExceptionally(new IOException("the member left the view")));
+    for (var request : pending.values()) {
+      if (request.recipient().equals(member)) {
+        request.response().completeExceptionally(new IOException("the member left the view"));
+      }
+    }
   }
 }
