@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.acme.Http01Solver.ChallengePreflightCheck;
 import org.personalcontainers.acme.dns.DomainResolution;
 import org.personalcontainers.core.cert.ChallengeToken;
 import org.personalcontainers.core.spec.DomainName;

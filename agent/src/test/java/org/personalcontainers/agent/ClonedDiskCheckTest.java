@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.agent.JoinService.ClonedDiskCheck;
 import org.personalcontainers.agent.join.MembershipStore;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.ClusterName;

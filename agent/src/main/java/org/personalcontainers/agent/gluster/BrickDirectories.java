@@ -2,8 +2,10 @@ package org.personalcontainers.agent.gluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +13,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.personalcontainers.agent.mount.MountTable;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
@@ -269,5 +273,145 @@ public final class BrickDirectories {
   private List<HostPath> roots(String volume) throws IOException {
     String text = files.read(ROOTS + volume).orElse("");
     return text.lines().filter(line -> !line.isBlank()).map(HostPath::new).toList();
+  }
+
+  /**
+   * Finds this node's bricks that were created by hand, in glusterd's own files. Nothing is written
+   * in or next to such a brick, because it can be the top directory of a disk.
+   */
+  private record AdoptedBricks(NodeFileSystem files) {
+    private static final String GLUSTERD = "/var/lib/glusterd/";
+
+    /** Returns the directory of each volume's brick. */
+    SortedMap<VolumeName, HostPath> find() throws IOException {
+      SortedMap<VolumeName, HostPath> bricks = new TreeMap<>();
+      for (String volume : files.list(GLUSTERD + "vols")) {
+        String directory = GLUSTERD + "vols/" + volume + "/bricks/";
+        for (String name :
+            files.isDirectory(directory) ? files.list(directory) : List.<String>of()) {
+          // The file name is HOST:PATH with hyphens for slashes.
+          if (!name.replaceFirst("[0-9]+$", "").endsWith("-" + volume + "-brick.")
+              && !name.endsWith(".tmp")) {
+            localPath(directory + name)
+                .ifPresent(
+                    path ->
+                        BrickDirectories.volume(volume)
+                            .ifPresent(valid -> bricks.put(valid, path)));
+          }
+        }
+      }
+      return bricks;
+    }
+
+    private Optional<HostPath> localPath(String brickFile) throws IOException {
+      String brick = files.read(brickFile).orElse("");
+      Optional<String> self = value(files.read(GLUSTERD + "glusterd.info").orElse(""), "UUID=");
+      return value(brick, "uuid=").equals(self)
+          ? value(brick, "path=").flatMap(MountTable::parsePath)
+          : Optional.empty();
+    }
+
+    private static Optional<String> value(String text, String key) {
+      return text.lines()
+          .filter(line -> line.startsWith(key))
+          .map(line -> line.substring(key.length()))
+          .findFirst();
+    }
+  }
+
+  /**
+   * Reads Gluster's volume-id xattr from brick directories. The JDK cannot read trusted xattrs, so
+   * this runs getfattr. Results are cached until the inode changes, which every xattr change
+   * causes.
+   */
+  static final class VolumeIdXattrReader {
+    private static final Pattern XATTR_OUTPUT =
+        Pattern.compile("# file: (.+)\ntrusted\\.glusterfs\\.volume-id=0x([0-9a-f]{32})");
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final NodeFileSystem files;
+    private final CommandRunner runner;
+    private final Map<String, Entry> cache = new ConcurrentHashMap<>();
+
+    VolumeIdXattrReader(NodeFileSystem files, CommandRunner runner) {
+      this.files = files;
+      this.runner = runner;
+    }
+
+    private record Entry(String stamp, Optional<VolumeId> volumeId) {}
+
+    /**
+     * Takes the file stamps before running getfattr, so a directory that changes in between is read
+     * again next time.
+     */
+    Map<String, VolumeId> read(List<String> directories) throws IOException {
+      Map<String, String> stamps = new HashMap<>();
+      directories.forEach(path -> files.stamp(path).ifPresent(stamp -> stamps.put(path, stamp)));
+      refresh(directories.stream().filter(path -> !isCached(path, stamps)).toList(), stamps);
+      Map<String, VolumeId> volumeIds = new TreeMap<>();
+      for (String path : directories) {
+        Optional.ofNullable(cache.get(path))
+            .flatMap(Entry::volumeId)
+            .ifPresent(volumeId -> volumeIds.put(path, volumeId));
+      }
+      return volumeIds;
+    }
+
+    private boolean isCached(String path, Map<String, String> stamps) {
+      Entry previous = cache.get(path);
+      return previous != null && previous.stamp().equals(stamps.get(path));
+    }
+
+    /** A directory without a stamp is stored with an empty one, which never matches. */
+    private void refresh(List<String> changed, Map<String, String> stamps) throws IOException {
+      Map<String, VolumeId> volumeIds = runGetfattr(changed);
+      for (String path : changed) {
+        Optional<VolumeId> volumeId = Optional.ofNullable(volumeIds.get(path));
+        if (volumeId.isPresent() && isNew(path, volumeId)) {
+          files.syncDirectory(path);
+        }
+        cache.put(path, new Entry(stamps.getOrDefault(path, ""), volumeId));
+      }
+    }
+
+    /**
+     * A new xattr is synced to disk before it is reported. Gluster does not sync it, and a brick
+     * that loses it never starts again.
+     */
+    private boolean isNew(String path, Optional<VolumeId> volumeId) {
+      Entry previous = cache.get(path);
+      return (previous == null || !previous.volumeId().equals(volumeId)) && files.isDirectory(path);
+    }
+
+    private Map<String, VolumeId> runGetfattr(List<String> directories) throws IOException {
+      if (directories.isEmpty()) {
+        return Map.of();
+      }
+      List<String> argv = new ArrayList<>(List.of("getfattr", "--absolute-names", "-e", "hex"));
+      argv.addAll(List.of("-n", "trusted.glusterfs.volume-id", "--"));
+      argv.addAll(directories);
+      return switch (runner.run(TIMEOUT, argv)) {
+        // Exit code 1 means that at least one directory has no such xattr.
+        case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode <= 1 ->
+            parse(output);
+        case CommandRunner.Exited(int exitCode, String output, String stderr) ->
+            throw new IOException(
+                "getfattr failed with exit code " + exitCode + ": " + stderr.strip());
+        case CommandRunner.Failed failed -> throw new IOException(failed.reason());
+      };
+    }
+
+    private static Map<String, VolumeId> parse(String output) {
+      Map<String, VolumeId> volumeIds = new TreeMap<>();
+      Matcher matcher = XATTR_OUTPUT.matcher(output);
+      while (matcher.find()) {
+        volumeIds.put(matcher.group(1), new VolumeId(uuid(matcher.group(2))));
+      }
+      return volumeIds;
+    }
+
+    private static String uuid(String hex) {
+      return hex.replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12})", "$1-$2-$3-$4-$5");
+    }
   }
 }

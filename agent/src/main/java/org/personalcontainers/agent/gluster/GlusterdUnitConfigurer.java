@@ -2,7 +2,9 @@ package org.personalcontainers.agent.gluster;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
@@ -168,5 +170,111 @@ public final class GlusterdUnitConfigurer {
 
   private static boolean has(List<String> lines, String property, String value) {
     return lines.stream().anyMatch(line -> line.startsWith(property) && line.contains(value));
+  }
+
+  /**
+   * Installs the script that runs before each start of glusterd. glusterd does not sync its files,
+   * so some can be empty after a power cut.
+   *
+   * <ul>
+   *   <li>With an incomplete volume definition, or an empty file for a peer that has a brick,
+   *       glusterd never starts again. The script moves such a volume aside, and glusterd fetches
+   *       it from its peers once they are connected.
+   *   <li>Without the client volfiles, no client can mount a volume from this node.
+   * </ul>
+   */
+  private record GlusterdPreStartScript(NodeFileSystem files) {
+    /** Next to the drop-in that references it. */
+    private static final String PATH =
+        SystemdClient.UNIT_DIRECTORY + "glusterd.service.d/personal-containers-before.sh";
+
+    static final String COMMAND = "/bin/sh " + PATH;
+
+    private static final String SCRIPT =
+        """
+        # Written by the Personal Containers agent; changes are overwritten.
+        cd /var/lib/glusterd || exit
+
+        # Restore empty peer files from the host name in a brick file. A peer without bricks was just probed: remove it.
+        for peer in $(find peers -type f -empty); do
+            id=${peer#peers/}
+            host=$(grep -hsx -A 9 "uuid=$id" vols/*/bricks/* | sed -n 's/^hostname=//p' | head -n 1)
+            if [ -n "$host" ]; then
+                printf 'uuid=%s\\nstate=3\\nhostname1=%s\\n' "$id" "$host" > "$peer"
+            else
+                rm "$peer"
+            fi
+        done
+
+        is_complete() {
+            [ -s "$1/info" ] || return
+            sed -n 's/^brick-[0-9]*=//p' "$1/info" | while read -r brick; do
+                [ -s "$1/bricks/$brick" ] || exit 1
+            done
+        }
+
+        # Move incomplete volumes aside. Stop their bricks too, because glusterd would no longer know their ports.
+        for volume in vols/*; do
+            if [ -d "$volume" ] && ! is_complete "$volume"; then
+                pkill -f -- "--volfile-id ${volume#vols/}[.]"
+                mkdir -p unreadable
+                mv "$volume" "$(mktemp -d unreadable/XXXXXX)"
+            fi
+        done
+
+        # Regenerate the volfiles. glusterd exits when it has written them.
+        # shellcheck disable=SC2086 # word splitting is intended
+        glusterd $GLUSTERD_OPTIONS --xlator-option '*.upgrade=on' -N
+        """;
+
+    boolean isInstalled() throws IOException {
+      return files.read(PATH).equals(Optional.of(SCRIPT));
+    }
+
+    void write() throws IOException {
+      files.write(PATH, SCRIPT);
+    }
+  }
+
+  /**
+   * Detects Gluster peer files with a null UUID. glusterd briefly has such a peer during the first
+   * handshake. If the other node loses power at that moment, the entry remains. glusterd then
+   * cannot list its pool and rejects further handshakes until it is restarted.
+   */
+  record InterruptedPeerHandshakes(NodeFileSystem files) {
+    private static final String PEERS = "/var/lib/glusterd/peers";
+    private static final String NULL_UUID = "uuid=00000000-0000-0000-0000-000000000000";
+
+    /** A handshake normally takes one or two seconds. */
+    private static final Duration MAX_HANDSHAKE_DURATION = Duration.ofSeconds(20);
+
+    boolean exists() throws IOException {
+      for (String peer : nullUuidPeerFiles()) {
+        if (files.age(peer).compareTo(MAX_HANDSHAKE_DURATION) > 0) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    /**
+     * Deletes the peer files. Call this after restarting glusterd, which ignores them at startup.
+     */
+    void removeAll() throws IOException {
+      for (String peer : nullUuidPeerFiles()) {
+        files.remove(peer);
+      }
+    }
+
+    private List<String> nullUuidPeerFiles() throws IOException {
+      List<String> peerFiles = new ArrayList<>();
+      for (String name : files.list(PEERS)) {
+        String peer = PEERS + "/" + name;
+        if (files.read(peer).filter(text -> text.lines().anyMatch(NULL_UUID::equals)).isPresent()) {
+          peerFiles.add(peer);
+        }
+      }
+      return peerFiles;
+    }
   }
 }

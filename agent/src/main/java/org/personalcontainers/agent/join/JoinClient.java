@@ -12,8 +12,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.personalcontainers.core.spec.AgentAddress;
+import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoiningNode;
@@ -218,5 +220,64 @@ public final class JoinClient implements AutoCloseable {
       all = List.copyOf(threads.values());
     }
     all.forEach(Thread::interrupt);
+  }
+
+  /**
+   * Detects a running cluster that accepts this node's join key but has not admitted the node.
+   * Bootstrapping a second cluster is then rejected. The result stays valid for a while after the
+   * cluster stops responding, because its managers may only be restarting. Thread-safe.
+   */
+  static final class ExistingClusterCheck {
+    /** Longer than the interval between two responses to a pending or rate-limited node. */
+    static final Duration VALIDITY = Duration.ofMinutes(2);
+
+    private final LongSupplier nanoClock;
+    private Optional<Conflict> last = Optional.empty();
+
+    private record Conflict(String message, long receivedAt) {}
+
+    ExistingClusterCheck(LongSupplier nanoClock) {
+      this.nanoClock = nanoClock;
+    }
+
+    /** Records a decision from a server that has proven that it has the join key. */
+    void recordDecision(AgentAddress server, JoinDecision decision) {
+      switch (decision) {
+        case JoinDecision.Pending(String reason, Optional<ClusterName> cluster) ->
+            cluster.ifPresent(name -> remember(describe(name, reason, server)));
+        case JoinDecision.Rejected(String reason, Optional<ClusterName> cluster) ->
+            cluster.ifPresent(name -> remember(describe(name, reason, server)));
+        case JoinDecision.Claimed _,
+            JoinDecision.Released _,
+            JoinDecision.Admitted _,
+            JoinDecision.Redirect _ -> {}
+      }
+    }
+
+    private static String describe(ClusterName cluster, String reason, AgentAddress server) {
+      return "cluster "
+          + cluster
+          + " already exists and has not admitted this node: "
+          + reason
+          + " (on "
+          + server.host()
+          + "); to abandon "
+          + cluster
+          + " and start again, turn off its managers and wait two minutes";
+    }
+
+    private synchronized void remember(String message) {
+      last = Optional.of(new Conflict(message, nanoClock.getAsLong()));
+    }
+
+    /**
+     * Returns why this node must not bootstrap a cluster, with the remedy, or empty if no cluster
+     * was detected.
+     */
+    synchronized Optional<String> conflict() {
+      return last.filter(
+              conflict -> nanoClock.getAsLong() - conflict.receivedAt() < VALIDITY.toNanos())
+          .map(Conflict::message);
+    }
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.agent.join;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -8,26 +9,39 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.transport.acceptor.RefusalLog;
 import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
+import org.personalcontainers.transport.http.AgentErrorException;
 import org.personalcontainers.transport.http.BoundedHttpClient;
+import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.KeyFingerprint;
+import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.RevokedKeys;
+import org.personalcontainers.transport.identity.TlsChannelBinding;
 import org.personalcontainers.transport.identity.TlsIdentity;
 import org.personalcontainers.transport.join.ForwardedJoin;
 import org.personalcontainers.transport.join.JoinAdmission;
 import org.personalcontainers.transport.join.JoinCandidate;
+import org.personalcontainers.transport.join.JoinChallenge;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoinHello;
 import org.personalcontainers.transport.join.JoinPoll;
 import org.personalcontainers.transport.join.JoinProof;
+import org.personalcontainers.transport.join.JoinSide;
 import org.personalcontainers.transport.join.JoinTranscript;
 import org.personalcontainers.transport.join.JoiningNode;
 import org.personalcontainers.transport.join.NodePublicKey;
@@ -281,6 +295,155 @@ public final class JoinCoordinator implements AutoCloseable {
         return new JoinDecision.Rejected(
             "the contacted node has no manager available to handle the join request");
       }
+    }
+  }
+
+  /**
+   * Detects the address at which other nodes reach the bootstrapping node.
+   *
+   * @param managers the managers listed in join.yml
+   */
+  record AdvertiseAddressDetector(JoinConnector connector, List<AgentAddress> managers) {
+    /** A documentation address (RFC 5737), used to find the default route. */
+    private static final AgentAddress DEFAULT_ROUTE_PROBE =
+        new AgentAddress("192.0.2.1", AgentAddress.AGENT_PORT);
+
+    private static final Pattern IP_LITERAL = Pattern.compile("[0-9.]+|.*:.*");
+
+    AdvertiseAddressDetector {
+      managers = List.copyOf(managers);
+    }
+
+    /**
+     * Returns empty if the node has no address yet. Without a default route, uses the route to a
+     * manager.
+     */
+    Optional<IpAddress> detect() {
+      return listedInJoinFile()
+          .or(() -> connector.localAddress(DEFAULT_ROUTE_PROBE))
+          .or(() -> managers.stream().flatMap(this::sourceAddressFor).findFirst());
+    }
+
+    /**
+     * Prefers a local address that join.yml lists, in case the node has several networks. Skips
+     * host names, because resolving them can take seconds.
+     */
+    private Optional<IpAddress> listedInJoinFile() {
+      return managers.stream()
+          .filter(manager -> IP_LITERAL.matcher(manager.host()).matches())
+          .flatMap(
+              manager ->
+                  sourceAddressFor(manager).filter(local -> local.value().equals(manager.host())))
+          .findFirst();
+    }
+
+    private Stream<IpAddress> sourceAddressFor(AgentAddress manager) {
+      return connector.localAddress(manager).stream()
+          .filter(local -> !InetAddress.ofLiteral(local.value()).isLoopbackAddress());
+    }
+  }
+
+  /**
+   * The admission policy before a cluster exists: nodes with the same join.yml become pending, and
+   * none is admitted.
+   */
+  record PreBootstrapAdmission(JoinFile joinFile, PendingNodes pendingNodes, Duration pollTimeout)
+      implements AdmissionPolicy {
+    @Override
+    public Optional<JoinProof> prove(JoinHello hello, JoinTranscript transcript) {
+      JoinProof proof = transcript.proof(joinFile.key(), JoinSide.SERVER);
+      return matchesJoinFile(hello) ? Optional.of(proof) : Optional.empty();
+    }
+
+    private boolean matchesJoinFile(JoinHello hello) {
+      return hello.key().equals(joinFile.key().id()) && hello.cluster().equals(joinFile.cluster());
+    }
+
+    /** Never reports what was wrong, so that a client without the key learns nothing. */
+    @Override
+    public JoinDecision decide(JoinPoll poll, JoinTranscript transcript)
+        throws InterruptedException {
+      JoinProof expected = transcript.proof(joinFile.key(), JoinSide.CLIENT);
+      return matchesJoinFile(poll.hello()) && expected.equals(poll.proof())
+          ? pendingNodes.poll(transcript.clientKey(), poll, pollTimeout)
+          : JoinServer.INVALID_PROOF;
+    }
+  }
+
+  /**
+   * The only endpoints that unauthenticated clients can call. Requests are parsed strictly, and
+   * concurrency is limited to protect small machines.
+   */
+  public static final class JoinEndpoints {
+    /** Each hello request costs an HMAC computation. */
+    private static final int MAX_CONCURRENT_HELLOS = 8;
+
+    private final JoinServer server;
+    private final Semaphore helloPermits = new Semaphore(MAX_CONCURRENT_HELLOS);
+
+    JoinEndpoints(JoinServer server) {
+      this.server = server;
+    }
+
+    public List<AgentRoute> routes() {
+      return List.of(
+          route(AgentEndpoints.JOIN_HELLO, this::hello),
+          route(AgentEndpoints.JOIN_POLL, this::poll));
+    }
+
+    private interface JoinHandler<R> {
+      R handle(ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
+          throws IOException, InterruptedException;
+    }
+
+    private static <R> AgentRoute route(ApiEndpoint<?, R> endpoint, JoinHandler<R> handler) {
+      return AgentRoute.of(
+          endpoint,
+          request -> {
+            if (!(request.peer() instanceof RemotePeer.Unauthenticated client)) {
+              throw new AgentErrorException(
+                  ErrorCode.FORBIDDEN,
+                  "only nodes without a cluster certificate can send join requests");
+            }
+            NodePublicKey key =
+                NodePublicKey.fromPeer(client.key())
+                    .orElseThrow(
+                        () -> new IllegalArgumentException("expected a node key on curve P-256"));
+            return handler.handle(request, key, client.exporter());
+          });
+    }
+
+    private JoinChallenge hello(
+        ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
+        throws IOException, InterruptedException {
+      if (!helloPermits.tryAcquire()) {
+        throw new IOException("too many concurrent join requests; try again");
+      }
+      try {
+        JoinHello hello = request.body(AgentEndpoints.JOIN_HELLO);
+        Runnable onUnknownKey =
+            () -> logRefusal(request, hello, "cannot verify its join key or cluster name");
+        return server.challenge(hello, key, exporter, onUnknownKey);
+      } finally {
+        helloPermits.release();
+      }
+    }
+
+    private JoinDecision poll(ServerRequest request, NodePublicKey key, TlsChannelBinding exporter)
+        throws InterruptedException {
+      JoinPoll poll = request.body(AgentEndpoints.JOIN_POLL);
+      JoinDecision decision = server.poll(poll, key, exporter);
+      if (decision instanceof JoinDecision.Rejected rejected) {
+        logRefusal(request, poll.hello(), rejected.reason());
+      }
+      return decision;
+    }
+
+    private static void logRefusal(ServerRequest request, JoinHello hello, String reason) {
+      RefusalLog.PROCESS.record(
+          RefusalLog.Reason.JOIN,
+          request.origin().map(InetAddress::getHostAddress).orElse("this node"),
+          "node " + hello.node().name() + ": " + reason);
     }
   }
 }

@@ -1,17 +1,29 @@
 package org.personalcontainers.agent.logs;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.LogSwarmObjectCmd;
+import com.github.dockerjava.api.model.SwarmNode;
+import com.github.dockerjava.api.model.SwarmNodeDescription;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.logs.LogBuffer.OverflowPolicy;
@@ -19,6 +31,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackLogs.Line;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;
@@ -179,6 +192,198 @@ public final class LogEndpoint {
           request.query(ApiParameters.LOG_AFTER).map(LogCursor::parse),
           Duration.ofSeconds(
               Math.min(MAX_WAIT_SECONDS, request.query(ApiParameters.WAIT).orElse(0L))));
+    }
+  }
+
+  /** Parses a Docker log line with timestamps and details: {@code TIME KEY=VALUE,... message}. */
+  static final class LogLineParser {
+    private static final String NODE = "com.docker.swarm.node.id";
+    private static final String TASK = "com.docker.swarm.task.id";
+
+    private LogLineParser() {}
+
+    /**
+     * Returns empty if the chunk is not a log line.
+     *
+     * @param nodes the node names by swarm node id
+     */
+    static Optional<Line> parse(
+        DockerLogStream.Chunk chunk, ServiceName service, Map<String, String> nodes) {
+      String[] parts = chunk.text().split(" ", 3);
+      if (parts.length < 2) {
+        return Optional.empty();
+      }
+      try {
+        Map<String, String> details = parseDetails(parts[1]);
+        String node = details.getOrDefault(NODE, "");
+        return Optional.of(
+            new Line(
+                Instant.parse(parts[0]),
+                service,
+                nodes.getOrDefault(node, node),
+                details.getOrDefault(TASK, ""),
+                stream(chunk.source()),
+                parts.length == 3 ? parts[2] : ""));
+      } catch (DateTimeException e) {
+        return Optional.empty();
+      }
+    }
+
+    private static StackLogs.Stream stream(DockerLogStream.Source source) {
+      return switch (source) {
+        case OUT, SWARM -> StackLogs.Stream.STDOUT;
+        case ERR -> StackLogs.Stream.STDERR;
+      };
+    }
+
+    private static Map<String, String> parseDetails(String text) {
+      Map<String, String> details = new TreeMap<>();
+      for (String pair : text.split(",", -1)) {
+        int separator = pair.indexOf('=');
+        if (separator > 0) {
+          details.put(pair.substring(0, separator), pair.substring(separator + 1));
+        }
+      }
+      return details;
+    }
+  }
+
+  /** Looks up the swarm nodes and tasks that a log request needs. */
+  record LogSourceResolver(DockerApiClient api) {
+    private static final Set<String> FAILED_STATES = Set.of("failed", "rejected", "complete");
+
+    /** Returns the node names by swarm node id. A node that is still joining has no name. */
+    Map<String, String> nodeNames() throws IOException {
+      List<SwarmNode> nodes = new ArrayList<>();
+      api.run(docker -> nodes.addAll(docker.listSwarmNodesCmd().exec())).orThrow();
+      Map<String, String> names = new HashMap<>();
+      for (SwarmNode node : nodes) {
+        Optional.ofNullable(node.getDescription())
+            .map(SwarmNodeDescription::getHostname)
+            .ifPresent(name -> names.put(node.getId(), name));
+      }
+      return names;
+    }
+
+    /** Returns the id of the service's task that most recently exited without being stopped. */
+    Optional<String> lastFailedTask(String service) throws IOException {
+      NavigableMap<String, String> failed = new TreeMap<>();
+      api.forEach(
+              DockerApiClient.filtered("/tasks", "service", List.of(service)),
+              task -> {
+                JsonNode status = task.path("Status");
+                if (FAILED_STATES.contains(status.path("State").asText())) {
+                  failed.put(status.path("Timestamp").asText(), task.path("ID").asText());
+                }
+              })
+          .orThrow();
+      return Optional.ofNullable(failed.lastEntry()).map(Map.Entry::getValue);
+    }
+
+    /** Shortens an error that Swarm inserts into a log stream, and replaces node ids with names. */
+    static String describeSwarmError(String message, Map<String, String> nodes) {
+      String reason =
+          message.replaceFirst("(?s).*incomplete log stream.*reasons: ", "logs are incomplete: ");
+      for (Map.Entry<String, String> node : nodes.entrySet()) {
+        reason = reason.replace(node.getKey(), node.getValue());
+      }
+      return reason.strip();
+    }
+  }
+
+  /**
+   * A client's position in the logs. It is tracked per task, because node clocks differ and a line
+   * from another node can arrive later with a slightly older timestamp.
+   *
+   * @param latest the time of the newest line read
+   * @param tasks the time of the last line of each recently active task
+   */
+  record LogCursor(Instant latest, SortedMap<String, Instant> tasks) {
+    /** Lines can be lost if node clocks differ by more than this. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
+
+    /** The cursor must fit into a request URL. */
+    private static final int MAX_TASKS = 80;
+
+    LogCursor {
+      tasks = SortedCopies.copy(tasks);
+    }
+
+    static LogCursor at(Instant now) {
+      return new LogCursor(now, new TreeMap<>());
+    }
+
+    /** Returns the time from which logs must be read again. */
+    Instant since() {
+      return latest.minus(MAX_CLOCK_SKEW);
+    }
+
+    boolean hasRead(Line line) {
+      return !line.at().isAfter(Optional.ofNullable(tasks.get(line.task())).orElse(Instant.MIN));
+    }
+
+    /**
+     * Returns the cursor after the given lines.
+     *
+     * @param now the upper bound, so that a node whose clock is ahead does not advance the cursor
+     *     for other nodes
+     */
+    LogCursor advance(Collection<Line> lines, Instant now) {
+      SortedMap<String, Instant> last = new TreeMap<>(tasks);
+      lines.forEach(line -> last.merge(line.task(), line.at(), LogCursor::later));
+      Instant newest =
+          last.values().stream().filter(at -> !at.isAfter(now)).max(ORDER).orElse(latest);
+      Instant newLatest = later(latest, newest);
+      last.values().removeIf(at -> at.isBefore(newLatest.minus(MAX_CLOCK_SKEW)));
+      return new LogCursor(newLatest, limitToNewest(last));
+    }
+
+    private static final Comparator<Instant> ORDER = Comparator.naturalOrder();
+
+    private static Instant later(Instant one, Instant other) {
+      return one.isAfter(other) ? one : other;
+    }
+
+    private static SortedMap<String, Instant> limitToNewest(SortedMap<String, Instant> last) {
+      return last.entrySet().stream()
+          .sorted(Map.Entry.<String, Instant>comparingByValue().reversed())
+          .limit(MAX_TASKS)
+          .collect(
+              Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a, TreeMap::new));
+    }
+
+    /** Parses a cursor. Throws an IllegalArgumentException if it is invalid. */
+    static LogCursor parse(String text) {
+      try {
+        SortedMap<String, Instant> tasks = new TreeMap<>();
+        String[] parts = text.split("_", -1);
+        for (int part = 1; part < parts.length; part++) {
+          String[] task = parts[part].split("~", 2);
+          tasks.put(task[0], parseInstant(task[1]));
+        }
+        return new LogCursor(parseInstant(parts[0]), tasks);
+      } catch (NumberFormatException | DateTimeException | IndexOutOfBoundsException e) {
+        throw new IllegalArgumentException("invalid log cursor in parameter \"after\"", e);
+      }
+    }
+
+    private static Instant parseInstant(String text) {
+      int dot = text.indexOf('.');
+      return Instant.ofEpochSecond(
+          Long.parseLong(text.substring(0, dot)), Long.parseLong(text.substring(dot + 1)));
+    }
+
+    /** Formats a time as the Docker API expects it. */
+    static String format(Instant time) {
+      return "%d.%09d".formatted(time.getEpochSecond(), time.getNano());
+    }
+
+    /** Uses only characters that need no URL encoding. */
+    @Override
+    public String toString() {
+      StringBuilder text = new StringBuilder(format(latest));
+      tasks.forEach((task, at) -> text.append('_').append(task).append('~').append(format(at)));
+      return text.toString();
     }
   }
 }

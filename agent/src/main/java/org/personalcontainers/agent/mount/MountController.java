@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.personalcontainers.agent.docker.DockerContainerClient;
 import org.personalcontainers.agent.docker.LocalContainers;
 import org.personalcontainers.agent.system.DeferredDaemonReload;
@@ -366,5 +367,112 @@ public final class MountController {
     }
     adopter.complete(volume, mountPoint);
     return new DaemonResult.Done();
+  }
+
+  /**
+   * The FUSE client process of a mounted volume. Without a quorum of bricks it returns the same
+   * error as a dead mount, but it recovers a few seconds after the bricks are back.
+   */
+  private record GlusterFuseClient(NodeFileSystem files) {
+    boolean isRunning(HostPath mountPoint) throws IOException {
+      return files.list("/proc").stream().anyMatch(pid -> serves(pid, mountPoint));
+    }
+
+    /**
+     * Checks the process name first. Reading the command line of a process that hangs in the mount
+     * can hang too.
+     */
+    private boolean serves(String pid, HostPath mountPoint) {
+      return readProcFile(pid, "comm").equals("glusterfs\n")
+          && readProcFile(pid, "cmdline").endsWith("\0" + mountPoint + "\0");
+    }
+
+    /** Returns an empty string if the process has exited or the entry is not a process. */
+    private String readProcFile(String pid, String name) {
+      try {
+        return files.readPseudoFile("/proc/" + pid + "/" + name);
+      } catch (IOException e) {
+        return "";
+      }
+    }
+  }
+
+  /** Takes over a volume that was mounted by hand, without unmounting it. */
+  private record MountAdopter(NodeFileSystem files, CommandRunner runner) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final String FSTAB = "/etc/fstab";
+
+    /** The marker is on a tmpfs, because a reboot completes the adoption too. */
+    private static String marker(HostPath mountPoint) {
+      return "/run/personal-containers/adopted." + MountUnit.name(mountPoint);
+    }
+
+    boolean isIncomplete(HostPath mountPoint) {
+      return files.exists(marker(mountPoint));
+    }
+
+    /** Runs before the agent's unit is written. */
+    void begin(HostPath mountPoint) throws IOException {
+      files.write(marker(mountPoint), "");
+      String unit = SystemdClient.UNIT_DIRECTORY + MountUnit.name(mountPoint);
+      Optional<String> previous = files.read(unit);
+      if (previous.isPresent()) {
+        files.write(unit + ".before-adoption", previous.get());
+      }
+      // The directory under the mount is reachable only in another mount namespace. As for a new
+      // mount, a failure is ignored.
+      runner.run(
+          TIMEOUT,
+          List.of(
+              "systemd-run",
+              "--quiet",
+              "--wait",
+              "--collect",
+              "--property=PrivateMounts=yes",
+              "sh",
+              "-c",
+              "umount --lazy \"$$0\" && ! mountpoint -q \"$$0\" && chattr +i \"$$0\"",
+              mountPoint.value()));
+    }
+
+    /**
+     * Runs after the agent's unit is written, so that a power cut cannot leave the node with
+     * neither.
+     */
+    void disableFstabEntry(HostPath mountPoint) throws IOException {
+      String text = files.read(FSTAB).orElse("");
+      String updated =
+          text.replaceAll(
+              "(?m)^[ \\t]*[^#\\s]\\S*[ \\t]+" + Pattern.quote(mountPoint.value()) + "/*[ \\t].*$",
+              "# Replaced by a mount unit of the Personal Containers agent:\n# $0");
+      if (!updated.equals(text)) {
+        files.write(FSTAB, updated);
+      }
+    }
+
+    /**
+     * Applies the unit's options to the mount, and stops the brick. The leader starts it again, on
+     * a port in the range that the firewall protects.
+     */
+    void complete(VolumeName volume, HostPath mountPoint) throws IOException {
+      new SystemdClient(runner)
+          .runChecked(
+              TIMEOUT,
+              List.of(
+                  "mount",
+                  "--internal-only",
+                  "-o",
+                  "remount,bind,nosuid,nodev",
+                  mountPoint.value()),
+              "");
+      String brick = "--volfile-id " + volume + "[.]";
+      runner.run(TIMEOUT, List.of("pkill", "-f", "--", brick));
+      runner.run(TIMEOUT, List.of("pidwait", "-f", "--", brick));
+      forget(mountPoint);
+    }
+
+    void forget(HostPath mountPoint) throws IOException {
+      files.remove(marker(mountPoint));
+    }
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.agent.gluster.GlusterdUnitConfigurer.InterruptedPeerHandshakes;
 import org.personalcontainers.agent.system.NodeFileSystem;
 
 /** Uses the peer files of a real daemon whose peer was killed during the handshake. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.agent.gluster.BrickDirectories.VolumeIdXattrReader;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.VolumeId;

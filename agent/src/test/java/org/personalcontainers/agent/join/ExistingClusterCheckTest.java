@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.agent.join.JoinClient.ExistingClusterCheck;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.transport.join.JoinDecision;
 

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.agent.logs.LogEndpoint.LogCursor;
 import org.personalcontainers.core.api.StackLogs.Line;
 import org.personalcontainers.core.api.StackLogs.Stream;
 import org.personalcontainers.core.compose.ServiceName;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.logs.LogEndpoint.LogSourceResolver;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.json.JsonCodec;

@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.personalcontainers.agent.logs.LogEndpoint.LogCursor;
+import org.personalcontainers.agent.logs.LogEndpoint.LogLineParser;
 import org.personalcontainers.core.compose.ServiceName;
 
 /** Fuzzes the parsers for Docker's log lines and for cursors. */

@@ -7,13 +7,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
+import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.image.AutoUpdate;
+import org.personalcontainers.core.image.UpdatePolicy;
+import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.InternalIngress;
+import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 
 /**
@@ -175,5 +186,162 @@ public final class AppComposeFile {
   /** Quotes the text and escapes dollar signs to prevent interpolation. */
   private static String escape(String text) {
     return YamlScalars.format(text.replace("$", "$$"));
+  }
+
+  /** Reads an app back from the file that {@link AppComposeFile#render} generated. */
+  private record AppComposeFileParser(StackName name, YamlNode document) {
+    private static final Pattern HOST = Pattern.compile("Host\\(`([^`]+)`\\)");
+    private static final Pattern PATH_PREFIX = Pattern.compile("PathPrefix\\(`([^`]+)`\\)");
+
+    Optional<AppSpec> parse() {
+      try {
+        return text("image").map(this::app);
+      } catch (IllegalArgumentException notGenerated) {
+        return Optional.empty();
+      }
+    }
+
+    private AppSpec app(String image) {
+      return new AppSpec(
+          name,
+          image,
+          label("routers." + name + ".rule").map(this::web),
+          environment(),
+          text("deploy", "replicas").map(Integer::parseInt).orElse(1),
+          items("volumes").map(AppSpec.Mount::parse).toList(),
+          new AppSpec.Limits(
+              text("deploy", "resources", "limits", "memory"),
+              text("deploy", "resources", "limits", "cpus")),
+          text("deploy", "labels", AutoUpdate.LABEL)
+              .map(UpdatePolicy::parse)
+              .map(
+                  policy ->
+                      new AutoUpdate(policy, text("deploy", "labels", AutoUpdate.INTERVAL_LABEL))),
+          items("ports").map(AppSpec.PublishedPort::new).toList(),
+          items("secrets").map(SecretName::new).toList());
+    }
+
+    private Web web(String rule) {
+      String loadBalancer = "services." + name + ".loadbalancer";
+      String middleware = "middlewares." + name;
+      return new Web(
+          HOST.matcher(rule).results().map(host -> new DomainName(host.group(1))).toList(),
+          Integer.parseInt(label(loadBalancer + ".server.port").orElse("")),
+          PATH_PREFIX.matcher(rule).results().findFirst().map(path -> new UrlPath(path.group(1))),
+          label(loadBalancer + ".healthcheck.path").map(UrlPath::new),
+          label(middleware + "-auth" + TraefikMiddlewares.USERS)
+              .map(users -> Stream.of(users.split(",")).map(BasicAuthLogin::parse).toList())
+              .orElse(List.of()),
+          label(middleware + "-hsts.headers.stsseconds").isPresent()
+              ? Web.Hsts.ENABLED
+              : Web.Hsts.DISABLED,
+          label("routers." + name + ".entrypoints").equals(Optional.of(InternalIngress.ENTRY_POINT))
+              ? Web.EntryPoint.INTERNAL
+              : Web.EntryPoint.PUBLIC);
+    }
+
+    private AppSpec.Environment environment() {
+      Set<String> settings = keys(document.at("x-settings"));
+      SortedMap<VariableName, String> plain = new TreeMap<>();
+      SortedSet<VariableName> secrets = new TreeSet<>();
+      for (String variable : keys(field("environment"))) {
+        if (settings.contains(variable)) {
+          secrets.add(new VariableName(variable));
+        } else {
+          plain.put(new VariableName(variable), text("environment", variable).orElse(""));
+        }
+      }
+      return new AppSpec.Environment(plain, secrets);
+    }
+
+    private Optional<String> label(String suffix) {
+      return text("deploy", "labels", "traefik.http." + suffix);
+    }
+
+    private Optional<String> text(String... keys) {
+      return field(keys).flatMap(AppComposeFileParser::unescape);
+    }
+
+    private Stream<String> items(String key) {
+      return field(key).orElse(document) instanceof YamlNode.Sequence list
+          ? list.items().stream().flatMap(item -> unescape(item).stream())
+          : Stream.empty();
+    }
+
+    /** Follows a path of keys from the app's service. */
+    private Optional<YamlNode> field(String... keys) {
+      return document.at("services", AppComposeFile.SERVICE).flatMap(service -> service.at(keys));
+    }
+
+    private static Set<String> keys(Optional<YamlNode> node) {
+      return node.isPresent() && node.get() instanceof YamlNode.Mapping mapping
+          ? mapping.byKey().keySet()
+          : Set.of();
+    }
+
+    private static Optional<String> unescape(YamlNode node) {
+      return node instanceof YamlNode.Scalar scalar
+          ? Optional.of(scalar.text().replace("$$", "$"))
+          : Optional.empty();
+    }
+  }
+
+  /** Generates the Traefik labels for an app's middleware chain. */
+  private static final class TraefikMiddlewares {
+    static final String USERS = ".basicauth.users";
+
+    /**
+     * 180 days: the minimum that security scanners expect. A longer time would hinder moving the
+     * domain elsewhere.
+     */
+    private static final String HSTS_SECONDS = "15552000";
+
+    /** More attempts would only delay the error when no container is available. */
+    private static final String RETRY_ATTEMPTS = "3";
+
+    private final StackName app;
+    private final List<String> names = new ArrayList<>();
+    private final Map<String, String> labels = new LinkedHashMap<>();
+
+    private TraefikMiddlewares(StackName app) {
+      this.app = app;
+    }
+
+    static Map<String, String> labels(StackName app, Web web) {
+      TraefikMiddlewares middlewares = new TraefikMiddlewares(app);
+      if (web.hsts() == Web.Hsts.ENABLED) {
+        middlewares.labels.put(middlewares.register("hsts") + ".headers.stsseconds", HSTS_SECONDS);
+      }
+      if (!web.logins().isEmpty()) {
+        middlewares.addBasicAuth(web.logins());
+      }
+      middlewares.addRetry();
+      return middlewares.build();
+    }
+
+    /** The Authorization header is removed, so the container never receives the password. */
+    private void addBasicAuth(List<BasicAuthLogin> logins) {
+      String users = logins.stream().map(BasicAuthLogin::toString).collect(Collectors.joining(","));
+      String prefix = register("auth");
+      labels.put(prefix + USERS, users);
+      labels.put(prefix + ".basicauth.realm", app.value());
+      labels.put(prefix + ".basicauth.removeheader", "true");
+    }
+
+    /** Traefik retries only requests that reached no container, so no request runs twice. */
+    private void addRetry() {
+      labels.put(register("retry") + ".retry.attempts", RETRY_ATTEMPTS);
+    }
+
+    private String register(String kind) {
+      String name = app + "-" + kind;
+      names.add(name);
+      return "traefik.http.middlewares." + name;
+    }
+
+    private Map<String, String> build() {
+      labels.put("traefik.http.routers." + app + ".middlewares", String.join(",", names));
+      return labels;
+    }
   }
 }

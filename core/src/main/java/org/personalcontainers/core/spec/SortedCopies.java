@@ -1,10 +1,18 @@
 package org.personalcontainers.core.spec;
 
+import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Creates immutable sorted copies of collections, so that iteration order is deterministic. */
 public final class SortedCopies {
@@ -31,5 +39,189 @@ public final class SortedCopies {
     TreeMap<K, V> changed = new TreeMap<>(map);
     changed.remove(key);
     return copy(changed);
+  }
+
+  /** An immutable sorted map that caches its hash code and never needs to be copied. */
+  private static final class FrozenMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
+      implements SortedMap<K, V> {
+    private final SortedMap<K, V> content;
+    private int hash;
+    private @Nullable FrozenMap<?, ?> knownEqual;
+
+    FrozenMap(Map<K, V> map) {
+      this.content = Collections.unmodifiableSortedMap(new TreeMap<>(map));
+    }
+
+    @Override
+    public Set<Entry<K, V>> entrySet() {
+      return content.entrySet();
+    }
+
+    @Override
+    public @Nullable V get(@Nullable Object key) {
+      return content.get(key);
+    }
+
+    @Override
+    public boolean containsKey(@Nullable Object key) {
+      return content.containsKey(key);
+    }
+
+    @Override
+    public @Nullable Comparator<? super K> comparator() {
+      return null;
+    }
+
+    @Override
+    public SortedMap<K, V> subMap(K from, K to) {
+      return content.subMap(from, to);
+    }
+
+    @Override
+    public SortedMap<K, V> headMap(K to) {
+      return content.headMap(to);
+    }
+
+    @Override
+    public SortedMap<K, V> tailMap(K from) {
+      return content.tailMap(from);
+    }
+
+    @Override
+    public K firstKey() {
+      return content.firstKey();
+    }
+
+    @Override
+    public K lastKey() {
+      return content.lastKey();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      if (other == this || other == knownEqual) {
+        return true;
+      }
+      return other instanceof FrozenMap<?, ?> frozen ? equalsFrozen(frozen) : super.equals(other);
+    }
+
+    /** Caches a positive result, because every reconcile pass compares the same maps again. */
+    private boolean equalsFrozen(FrozenMap<?, ?> other) {
+      if (other.hashCode() != hashCode() || other.size() != size() || !hasEntriesOf(other)) {
+        return false;
+      }
+      knownEqual = other;
+      return true;
+    }
+
+    private boolean hasEntriesOf(FrozenMap<?, ?> other) {
+      Iterator<? extends Entry<?, ?>> otherEntries = other.entrySet().iterator();
+      for (Entry<K, V> entry : entrySet()) {
+        if (!entry.equals(otherEntries.next())) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      if (hash == 0) {
+        hash = content.hashCode();
+      }
+      return hash;
+    }
+  }
+
+  /** An immutable sorted set that caches its hash code and never needs to be copied. */
+  private static final class FrozenSet<T extends Comparable<T>> extends AbstractSet<T>
+      implements SortedSet<T> {
+    private final SortedSet<T> content;
+    private int hash;
+    private @Nullable FrozenSet<?> knownEqual;
+
+    FrozenSet(Collection<T> elements) {
+      this.content = Collections.unmodifiableSortedSet(new TreeSet<>(elements));
+    }
+
+    @Override
+    public Iterator<T> iterator() {
+      return content.iterator();
+    }
+
+    @Override
+    public int size() {
+      return content.size();
+    }
+
+    @Override
+    public boolean contains(@Nullable Object element) {
+      return content.contains(element);
+    }
+
+    @Override
+    public @Nullable Comparator<? super T> comparator() {
+      return null;
+    }
+
+    @Override
+    public SortedSet<T> subSet(T from, T to) {
+      return content.subSet(from, to);
+    }
+
+    @Override
+    public SortedSet<T> headSet(T to) {
+      return content.headSet(to);
+    }
+
+    @Override
+    public SortedSet<T> tailSet(T from) {
+      return content.tailSet(from);
+    }
+
+    @Override
+    public T first() {
+      return content.first();
+    }
+
+    @Override
+    public T last() {
+      return content.last();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      if (other == this || other == knownEqual) {
+        return true;
+      }
+      return other instanceof FrozenSet<?> frozen ? equalsFrozen(frozen) : super.equals(other);
+    }
+
+    /** Caches a positive result, because every reconcile pass compares the same sets again. */
+    private boolean equalsFrozen(FrozenSet<?> other) {
+      if (other.hashCode() != hashCode() || other.size() != size() || !hasElementsOf(other)) {
+        return false;
+      }
+      knownEqual = other;
+      return true;
+    }
+
+    private boolean hasElementsOf(FrozenSet<?> other) {
+      Iterator<?> otherElements = other.iterator();
+      for (T element : this) {
+        if (!element.equals(otherElements.next())) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      if (hash == 0) {
+        hash = content.hashCode();
+      }
+      return hash;
+    }
   }
 }

@@ -20,6 +20,9 @@ import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.json.CodecFactory.CollectionCodecs;
+import org.personalcontainers.core.json.CodecFactory.FactCodec;
+import org.personalcontainers.core.json.CodecFactory.StringWrapperCodec;
 
 /** Generates the OpenAPI document from the endpoint catalogue and the codecs of its messages. */
 final class OpenApiGenerator {

@@ -4,13 +4,20 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.process.PeriodicTask;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.api.ApiRouter;
 import org.personalcontainers.manager.api.ApiWiring;
 import org.personalcontainers.manager.api.BootstrapEndpoints;
 import org.personalcontainers.manager.api.LeaderForwarder;
@@ -21,6 +28,8 @@ import org.personalcontainers.manager.cluster.join.JoinKeyRepository;
 import org.personalcontainers.manager.cluster.join.JoinRequestEndpoints;
 import org.personalcontainers.manager.cluster.join.LocalAgentSocketClient;
 import org.personalcontainers.manager.cluster.join.NodeAdmission;
+import org.personalcontainers.manager.cluster.membership.ManagerStatus;
+import org.personalcontainers.manager.cluster.membership.MemberCommand;
 import org.personalcontainers.manager.cluster.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.cluster.spec.SpecStackDeployer;
 import org.personalcontainers.manager.control.agents.AgentConnector;
@@ -43,6 +52,8 @@ import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.workload.certificates.AcmeSubprocess;
 import org.personalcontainers.manager.workload.certificates.CertificateRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.agent.AgentRoute;
+import org.personalcontainers.transport.http.AgentErrorException;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RateLimitFilter;
@@ -51,7 +62,10 @@ import org.personalcontainers.transport.http.ServerLimits;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
+import org.personalcontainers.transport.identity.InvalidCredentialException;
 import org.personalcontainers.transport.identity.KeyFingerprint;
+import org.personalcontainers.transport.identity.RemotePeer;
+import org.personalcontainers.transport.identity.RevokedKeys;
 import org.personalcontainers.transport.identity.UnixGroups;
 
 /** A running manager: its store, its reconciler and its sockets. */
@@ -306,6 +320,118 @@ public final class Manager implements AutoCloseable {
           : ServerResponse.error(
               ErrorCode.UNAVAILABLE,
               "the manager that received the forwarded request is still starting");
+    }
+  }
+
+  /**
+   * Serves member commands on the manager's socket. The local agent forwards the leader's commands
+   * here after it has verified the sender.
+   */
+  record MemberCommandEndpoint(NodeName node, CommandHandler handler) {
+    /** Executes a member command. */
+    @FunctionalInterface
+    interface CommandHandler {
+      ManagerStatus handle(MemberCommand command) throws IOException;
+    }
+
+    AgentRoute route() {
+      return AgentRoute.of(MemberCommand.ENDPOINT, (_, command) -> execute(command));
+    }
+
+    private ManagerStatus execute(MemberCommand command) throws IOException {
+      if (!command.node().equals(node)) {
+        throw new AgentErrorException(
+            ErrorCode.CONFLICT, "this node is " + node + ", not " + command.node());
+      }
+      try {
+        return handler.handle(command);
+      } catch (InvalidCredentialException e) {
+        throw new IllegalArgumentException(e.getMessage(), e);
+      } catch (IOException e) {
+        throw new IOException(
+            "the manager on " + node + " cannot execute the command: " + e.getMessage(), e);
+      }
+    }
+  }
+
+  /**
+   * Returns 403 to clients whose key has been revoked, including on connections opened before the
+   * revocation.
+   */
+  record RevocationFilter(Supplier<RevokedKeys> revokedKeys, RequestHandler next)
+      implements RequestHandler {
+    /**
+     * Adds rate limiting for the network port, where unauthenticated clients can try enrollment
+     * codes and passwords.
+     */
+    static RequestHandler withRateLimit(
+        RateLimitFilter rateLimiter,
+        Predicate<ServerRequest> exempt,
+        Supplier<RevokedKeys> revokedKeys,
+        RequestHandler next) {
+      return rateLimiter.wrap(new RevocationFilter(revokedKeys, next), exempt);
+    }
+
+    @Override
+    public ServerResponse handle(ServerRequest request) throws InterruptedException {
+      return request.peer() instanceof RemotePeer.Certified peer
+              && revokedKeys.get().contains(peer.fingerprint())
+          ? ServerResponse.error(
+              ErrorCode.FORBIDDEN,
+              "your key has been revoked because this machine was removed or replaced")
+          : next.handle(request);
+    }
+  }
+
+  /**
+   * Routes requests on the manager's Unix socket. Operators can use the API and bootstrap a
+   * cluster; root can also use the endpoints that the local agent forwards to.
+   */
+  private static final class SocketRouter implements RequestHandler {
+    private static final String ROOT = "root";
+
+    private final ApiRouter bootstrap;
+    private final List<AgentRoute> agentRoutes;
+    private final RequestHandler api;
+    private final UnixGroups groups;
+
+    SocketRouter(
+        ApiRouter bootstrap,
+        JoinRequestEndpoints joinEndpoints,
+        List<AgentRoute> otherRoutes,
+        Supplier<ManagerHealth> health,
+        RequestHandler api,
+        UnixGroups groups) {
+      this.bootstrap = bootstrap;
+      this.agentRoutes = new ArrayList<>(joinEndpoints.routes());
+      agentRoutes.addAll(otherRoutes);
+      agentRoutes.add(AgentRoute.of(AgentEndpoints.GET_MANAGER_HEALTH, _ -> health.get()));
+      this.api = api;
+      this.groups = groups;
+    }
+
+    @Override
+    public ServerResponse handle(ServerRequest request) throws InterruptedException {
+      if (!(request.peer() instanceof RemotePeer.LocalUser user)) {
+        return ServerResponse.error(ErrorCode.FORBIDDEN, "this socket accepts only local users");
+      }
+
+      if (user.user().equals(ROOT)) {
+        return AgentRoute.dispatch(agentRoutes, operatorHandler(user, request)).handle(request);
+      }
+      return groups.isMember(user, UnixGroups.OPERATORS)
+          ? operatorHandler(user, request).handle(request)
+          : ServerResponse.error(
+              ErrorCode.FORBIDDEN,
+              "permission denied: user "
+                  + user.user()
+                  + " is not in group "
+                  + UnixGroups.OPERATORS);
+    }
+
+    private RequestHandler operatorHandler(RemotePeer.LocalUser user, ServerRequest request) {
+      Caller caller = new Caller(user.user(), UserRole.ADMIN, "local");
+      return bootstrap.hasPath(request.path()) ? _ -> bootstrap.handle(request, caller) : api;
     }
   }
 }

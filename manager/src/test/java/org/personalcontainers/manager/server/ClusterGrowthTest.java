@@ -51,6 +51,7 @@ import org.personalcontainers.manager.control.reconciler.Stopwatch;
 import org.personalcontainers.manager.control.state.CachedObservations;
 import org.personalcontainers.manager.control.state.ReconcileRecorder;
 import org.personalcontainers.manager.monitoring.metrics.ReconcileCounters;
+import org.personalcontainers.manager.server.Manager.MemberCommandEndpoint;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentStore;

@@ -3,17 +3,24 @@ package org.personalcontainers.gluster.host;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.PeerId;
@@ -223,5 +230,158 @@ public final class GlusterCliAdapter implements GlusterDaemon {
   /** Returns the volumes that had files in split-brain when they were last observed. */
   public SortedSet<VolumeName> splitBrainVolumes() {
     return healCounter().splitBrainVolumes();
+  }
+
+  /**
+   * Starts only this node's brick of a volume, by restarting glusterd. A restarted glusterd sets no
+   * xattrs. After it connects to a peer, it starts the local bricks that have their volume-id
+   * xattr.
+   */
+  static final class LocalBrickStarter {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final long INITIAL_BACKOFF = Duration.ofMinutes(1).toNanos();
+    private static final long MAX_BACKOFF = Duration.ofMinutes(10).toNanos();
+
+    private final VolumeInspector inspector;
+    private final GlusterdRestarter restarter;
+    private final Duration timeout;
+    private final LongSupplier nanos;
+    private final Map<VolumeName, Failure> failures = new ConcurrentHashMap<>();
+
+    /**
+     * The last failed start. It is cleared when a later start brings the brick online.
+     *
+     * @param backoff the delay before the next start, which prevents a restart loop
+     */
+    private record Failure(long at, long backoff) {}
+
+    /**
+     * Creates a starter.
+     *
+     * @param timeout how long to wait for the brick
+     */
+    LocalBrickStarter(
+        VolumeInspector inspector,
+        GlusterdRestarter restarter,
+        Duration timeout,
+        LongSupplier nanos) {
+      this.inspector = inspector;
+      this.restarter = restarter;
+      this.timeout = timeout;
+      this.nanos = nanos;
+    }
+
+    /** Queries the pool first, because it may have changed since the last observation. */
+    DaemonResult start(VolumeName volume) {
+      return switch (inspector.pool()) {
+        case Fact.Known<GlusterPool> settling when inspector.isSettling() ->
+            new DaemonResult.Busy(
+                "glusterd has just connected to the pool and may be about to start its bricks");
+        case Fact.Known<GlusterPool> known when isTooSoon(volume) ->
+            new DaemonResult.Busy(
+                "a recent restart of glusterd did not start the brick; see the logs in"
+                    + " /var/log/glusterfs/bricks");
+        case Fact.Known<GlusterPool> settled ->
+            restarter.restartAfter(List.of(), DaemonResult.Done::new);
+        case Fact.Unknown<GlusterPool>(String reason) -> new DaemonResult.Indeterminate(reason);
+      };
+    }
+
+    private boolean isTooSoon(VolumeName volume) {
+      Failure last = failures.get(volume);
+      return last != null && nanos.getAsLong() - last.at() < last.backoff();
+    }
+
+    DaemonResult awaitOnline(VolumeName volume) {
+      long deadline = nanos.getAsLong() + timeout.toNanos();
+      while (!isOnline(volume)) {
+        if (nanos.getAsLong() - deadline >= 0) {
+          recordFailure(volume);
+          return new DaemonResult.Indeterminate(
+              "the local brick of volume " + volume + " is not online yet");
+        }
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      }
+      failures.remove(volume);
+      return new DaemonResult.Done();
+    }
+
+    private void recordFailure(VolumeName volume) {
+      long now = nanos.getAsLong();
+      failures.merge(
+          volume,
+          new Failure(now, INITIAL_BACKOFF),
+          (last, _) -> new Failure(now, Math.min(2 * last.backoff(), MAX_BACKOFF)));
+    }
+
+    private boolean isOnline(VolumeName volume) {
+      Optional<PeerId> self = inspector.pool().ifKnown().map(GlusterPool::self);
+      return inspector.volumes().ifKnown().map(volumes -> volumes.get(volume)).stream()
+          .flatMap(observed -> observed.bricks().stream())
+          .filter(Brick::isOnline)
+          .anyMatch(brick -> self.equals(Optional.of(brick.host())));
+    }
+  }
+
+  /**
+   * Detects peers that have just failed or been partitioned. glusterd needs ten seconds or more to
+   * notice. Until then it lists them as connected, and a pool-wide command waits for them and can
+   * be left half applied.
+   */
+  private record PeerReachabilityCheck(VolumeInspector inspector, CommandRunner runner) {
+    /** Much longer than a connection to a busy peer takes. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int PORT = 24007;
+    private static final String CONNECT_SCRIPT = "exec 3<>\"/dev/tcp/$0/" + PORT + "\"";
+
+    /**
+     * The errors for a host that is down. "Connection refused" is not one of them: that host is up,
+     * and Gluster already knows that its glusterd is down.
+     */
+    private static final Pattern UNREACHABLE_ERROR =
+        Pattern.compile("No route to host|Network is unreachable|timed out");
+
+    /** The hosts file address of a node that was removed from the cluster. */
+    private static final String UNROUTABLE_PREFIX = "255.255.255.255 ";
+
+    /** Returns a failure if a pool-wide command should not run now. */
+    Optional<DaemonResult> findBlocker() {
+      return switch (inspector.pool()) {
+        case Fact.Known<GlusterPool>(GlusterPool pool) ->
+            pool.peers().values().stream()
+                .filter(peer -> peer.connection() == GlusterPeer.Connection.CONNECTED)
+                .map(GlusterPeer::hostname)
+                .filter(host -> isUnreachable(host) && !isRemoved(host))
+                .findFirst()
+                .map(PeerReachabilityCheck::unreachable);
+        // If glusterd does not respond, the command itself fails with the reason.
+        case Fact.Unknown<GlusterPool> unknown -> Optional.empty();
+      };
+    }
+
+    private boolean isUnreachable(String host) {
+      return switch (runner.run(TIMEOUT, List.of("bash", "-c", CONNECT_SCRIPT, host))) {
+        case CommandRunner.Exited(_, _, String error) -> UNREACHABLE_ERROR.matcher(error).find();
+        case CommandRunner.Aborted timedOut -> true;
+        case CommandRunner.NotStarted notStarted -> false;
+      };
+    }
+
+    /**
+     * The glusterd of a removed node can stay connected indefinitely, although its name no longer
+     * resolves to its address. The command that revokes its access must not wait for it.
+     */
+    private boolean isRemoved(String host) {
+      return runner.run(TIMEOUT, List.of("getent", "-s", "files", "hosts", host))
+              instanceof CommandRunner.Exited(_, String line, _)
+          && line.startsWith(UNROUTABLE_PREFIX);
+    }
+
+    private static DaemonResult unreachable(String host) {
+      return new DaemonResult.Busy(
+          "peer %s is unreachable on port %s, but the local glusterd has not detected it yet"
+              .formatted(host, PORT));
+    }
   }
 }

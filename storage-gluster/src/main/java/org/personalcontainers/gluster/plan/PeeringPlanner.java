@@ -4,18 +4,31 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.FirewallMode;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
+import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
 
@@ -297,5 +310,177 @@ final class PeeringPlanner {
   /** Returns empty if the node's volumes are unknown. */
   private Optional<Boolean> hasNoVolumes(NodeName node) {
     return input.known(node, NodeStatus::volumes).map(volumes -> volumes.isEmpty());
+  }
+
+  /**
+   * Finds the peer UUID under which the pool knows a node. If a node's disk is wiped during a
+   * probe, the pool adds the node under its new UUID. Restoring the recorded UUID would then
+   * separate it from the pool again.
+   */
+  private record PeerIdResolver(PlanningInput input, PoolView pool) {
+    /**
+     * Returns the UUID that the other members have for the node, if none of them knows the recorded
+     * UUID and the node has no bricks. Empty unless all members have reported.
+     */
+    Optional<PeerId> findActualId(NodeName node, GlusterPool nodeView, PeerId recorded) {
+      boolean allReported =
+          pool.members().stream().allMatch(member -> pool.view(member).isPresent());
+      if (!allReported || isKnown(recorded) || hostsBricks(node)) {
+        return Optional.empty();
+      }
+      return pool.members().stream()
+          .filter(member -> !member.equals(node))
+          .flatMap(member -> pool.view(member).orElseThrow().peers().values().stream())
+          .filter(peer -> refersTo(peer, node, nodeView) && !isRecorded(peer.id()))
+          .map(GlusterPeer::id)
+          .findFirst();
+    }
+
+    private boolean isKnown(PeerId id) {
+      return pool.members().stream()
+          .anyMatch(member -> pool.view(member).orElseThrow().peers().containsKey(id));
+    }
+
+    private static boolean refersTo(GlusterPeer peer, NodeName node, GlusterPool nodeView) {
+      return peer.id().equals(nodeView.self()) || peer.hostname().equals(node.value());
+    }
+
+    private boolean isRecorded(PeerId id) {
+      return input.ledger().peers().containsValue(id);
+    }
+
+    private boolean hostsBricks(NodeName node) {
+      return input.ledger().volumes().values().stream()
+          .anyMatch(
+              volumeRecord ->
+                  volumeRecord instanceof VolumeRecord.Created created
+                      && created.bricks().stream().anyMatch(brick -> brick.node().equals(node)));
+    }
+  }
+
+  /**
+   * Repairs a glusterd that is rejected by its peers, isolated by an interrupted probe, or has a
+   * different UUID than the ledger. Gluster never recovers from this by itself. After its state is
+   * reset, the daemon rejoins like a node with a wiped disk.
+   */
+  private record RejectedPeer(PlanningInput input, PoolView pool, PlanBuilder builder) {
+    /**
+     * Plans the reset if no information is lost by it; otherwise reports the fallback reason to the
+     * operator.
+     */
+    void planReset(PlanSubject subject, NodeName node, Reason fallback) {
+      Optional<GlusterPool> nodeView = pool.view(node);
+      Optional<SortedMap<VolumeName, GlusterVolume>> volumes =
+          input.known(node, NodeStatus::volumes);
+      if (nodeView.isPresent()
+          && hasOnlyClusterPeers(nodeView.get())
+          && volumes.filter(known -> poolHasVolumes(node, known)).isPresent()) {
+        PeerId self = nodeView.get().self();
+        builder.add(subject, new StorageStep.ResetPeer(node, self, names(volumes.get())));
+      } else {
+        builder.addWaiting(subject, node, fallback);
+      }
+    }
+
+    private static SortedSet<VolumeName> names(SortedMap<VolumeName, GlusterVolume> volumes) {
+      return new TreeSet<>(volumes.keySet());
+    }
+
+    /**
+     * Returns true if all its peers belong to this cluster. The state of another pool is unknown.
+     */
+    private boolean hasOnlyClusterPeers(GlusterPool nodeView) {
+      return input.ledger().peers().values().containsAll(nodeView.peers().keySet());
+    }
+
+    /**
+     * Returns true if the pool has a majority without the node and has every volume that the node
+     * has.
+     */
+    private boolean poolHasVolumes(NodeName node, SortedMap<VolumeName, GlusterVolume> volumes) {
+      Optional<NodeName> coordinator = pool.coordinator().filter(member -> !member.equals(node));
+      return coordinator.isPresent()
+          && pool.missingQuorum(coordinator.get()).isEmpty()
+          && volumes.values().stream().allMatch(volume -> hasVolume(coordinator.get(), volume));
+    }
+
+    private boolean hasVolume(NodeName member, GlusterVolume volume) {
+      return pool.volume(member, volume.name())
+          .filter(observed -> observed.id().equals(volume.id()))
+          .isPresent();
+    }
+  }
+
+  /** Checks the host configuration that a peer probe requires. */
+  private record ProbePrerequisites(PlanningInput input, PoolView pool) {
+    /** glusterd accepts commands from anywhere, so the firewall must be in place first. */
+    Optional<Reason> findBlocker(NodeName coordinator, NodeName node) {
+      List<NodeName> both = List.of(coordinator, node);
+      Optional<String> missing =
+          pool.members().stream()
+              .filter(member -> !hasHostEntries(member))
+              .findFirst()
+              .map(member -> "the hosts file to be updated on " + member)
+              .or(
+                  () ->
+                      first(both, this::lacksFirewall)
+                          .map(member -> "the firewall to be configured on " + member))
+              .or(
+                  () ->
+                      first(both, member -> !isGlusterdConfigured(member))
+                          .map(
+                              member ->
+                                  "the GlusterFS service (glusterd) to be configured on "
+                                      + member));
+      return missing.map(Reason.Prerequisite::new);
+    }
+
+    private static Optional<NodeName> first(List<NodeName> nodes, Predicate<NodeName> condition) {
+      return nodes.stream().filter(condition).findFirst();
+    }
+
+    private boolean lacksFirewall(NodeName member) {
+      return input.spec().firewall() == FirewallMode.ON
+          && host(member).filter(host -> host.firewall().isPresent()).isEmpty();
+    }
+
+    private Optional<HostStatus> host(NodeName member) {
+      return input.known(member, NodeStatus::host);
+    }
+
+    /**
+     * Configuring the unit restarts glusterd, and a restart during a probe leaves an incomplete
+     * peer.
+     */
+    private boolean isGlusterdConfigured(NodeName member) {
+      return input.observations().get(member) instanceof Observation.Reachable(var status, var jobs)
+          && jobs.stream().noneMatch(job -> job.step() instanceof HostStep.ConfigureGlusterd)
+          && status
+              .host()
+              .ifKnown()
+              .filter(host -> host.glusterd() == HostStatus.GlusterdUnit.CONFIGURED)
+              .isPresent();
+    }
+
+    /** An unreachable node does not take part in the probe unless it is already a peer. */
+    private boolean hasHostEntries(NodeName member) {
+      Optional<NodeStatus> status = input.status(member);
+      return status.isEmpty()
+          || status.get().host().ifKnown().filter(this::resolvesAllMembers).isPresent();
+    }
+
+    private boolean resolvesAllMembers(HostStatus host) {
+      return pool.members().stream().allMatch(member -> resolves(host, member));
+    }
+
+    /**
+     * The entry must have the address from the spec. For a node that is no longer in the spec, any
+     * address is accepted.
+     */
+    private boolean resolves(HostStatus host, NodeName member) {
+      IpAddress entry = host.hosts().get(member);
+      NodeSpec desired = input.spec().nodes().get(member);
+      return entry != null && (desired == null || desired.address().equals(entry));
+    }
   }
 }

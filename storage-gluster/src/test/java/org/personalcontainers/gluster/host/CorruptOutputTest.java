@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.gluster.host.GlusterCli.XmlElementParser;
+import org.personalcontainers.gluster.host.HealCounter.HealInfoParser;
+import org.personalcontainers.gluster.host.VolumeInspector.PoolListParser;
 
 /**
  * Checks that corrupted output is either parsed or rejected, quickly and with no other exception.

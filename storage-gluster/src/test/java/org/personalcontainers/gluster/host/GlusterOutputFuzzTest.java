@@ -15,6 +15,9 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.gluster.host.GlusterCli.XmlElementParser;
+import org.personalcontainers.gluster.host.HealCounter.HealInfoParser;
+import org.personalcontainers.gluster.host.VolumeInspector.PoolListParser;
 
 /** Checks that the adapter handles any gluster output without unexpected exceptions. */
 class GlusterOutputFuzzTest {

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import org.personalcontainers.gluster.host.GlusterCli.XmlElementParser;
 
 /** Output of Gluster 11.1, recorded on real nodes. */
 final class GlusterSamples {

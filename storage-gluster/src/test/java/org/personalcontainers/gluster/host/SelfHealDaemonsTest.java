@@ -14,6 +14,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.gluster.host.GlusterCli.XmlElementParser;
 
 /** Tests that a stopped self-heal daemon is distinguished from a starting one. */
 class SelfHealDaemonsTest {

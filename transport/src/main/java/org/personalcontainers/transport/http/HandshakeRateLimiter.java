@@ -4,6 +4,7 @@ import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import org.personalcontainers.transport.http.AddressTokenBuckets.TokenBucket;
 
 /**
  * Limits the rate of TLS handshakes per address, because each costs the client a few bytes and the

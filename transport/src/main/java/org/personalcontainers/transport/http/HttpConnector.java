@@ -192,4 +192,11 @@ record HttpConnector(SocketAddress address, String endpoint, String host, Handsh
       };
     }
   }
+
+  /** Thrown if no connection could be established. Nothing was sent. */
+  public static final class ConnectFailedException extends RequestNotSentException {
+    ConnectFailedException(String endpoint, IOException cause) {
+      super("cannot connect to " + endpoint + ": " + cause.getMessage(), cause);
+    }
+  }
 }

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.personalcontainers.transport.http.AddressTokenBuckets.TokenBucket;
 
 /**
  * Rate-limits unauthenticated requests, per address and in total, before they are parsed. Members

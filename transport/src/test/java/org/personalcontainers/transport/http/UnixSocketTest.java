@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.transport.http.HttpConnector.ConnectFailedException;
 import org.personalcontainers.transport.identity.RemotePeer;
 
 /** Tests the server and the client on a Unix socket. */

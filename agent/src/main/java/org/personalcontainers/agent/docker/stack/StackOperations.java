@@ -3,15 +3,23 @@ package org.personalcontainers.agent.docker.stack;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
 import org.personalcontainers.agent.docker.swarm.UnderlayInterface;
+import org.personalcontainers.core.api.PushedImage;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
@@ -22,6 +30,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.image.RegistryCredential;
+import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
@@ -203,6 +212,228 @@ public final class StackOperations {
       return running.stream()
           .filter(service -> !file.services().containsKey(service.name()))
           .toList();
+    }
+  }
+
+  /**
+   * Removes the objects that carry a stack's label: first the services, then their networks,
+   * configs and secrets. {@code docker stack rm} does not wait in between, and fails if a network
+   * is still in use.
+   */
+  private static final class StackRemoval {
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+    private static final String IN_USE = "in use";
+
+    /**
+     * Swarm reports an already deleted network with a server error status, so the message is
+     * checked too.
+     */
+    private static final String NOT_FOUND = "not found";
+
+    private final StackConfigsAndSecrets objects;
+    private final StackName stack;
+    private final long deadline;
+
+    StackRemoval(StackConfigsAndSecrets objects, StackName stack, Duration timeout) {
+      this.objects = objects;
+      this.stack = stack;
+      this.deadline = System.nanoTime() + timeout.toNanos();
+    }
+
+    DaemonResult remove() {
+      DaemonResult services = remove(StackConfigsAndSecrets.SERVICES);
+      return services instanceof DaemonResult.Done ? removeResources() : services;
+    }
+
+    /** Removes only the given services. The remaining services may still use their resources. */
+    DaemonResult remove(List<SwarmStackService> services) {
+      return services.stream()
+          .map(service -> delete(StackConfigsAndSecrets.SERVICES, service.id()))
+          .reduce(new DaemonResult.Done(), StackRemoval::firstFailure);
+    }
+
+    /**
+     * Removes the networks, configs and secrets. An object that is still in use does not prevent
+     * removal of the others.
+     */
+    DaemonResult removeResources() {
+      return Stream.of(
+              StackConfigsAndSecrets.NETWORKS,
+              StackConfigsAndSecrets.CONFIGS,
+              StackConfigsAndSecrets.SECRETS)
+          .map(this::remove)
+          .reduce(new DaemonResult.Done(), StackRemoval::firstFailure);
+    }
+
+    private static DaemonResult firstFailure(DaemonResult first, DaemonResult second) {
+      return first instanceof DaemonResult.Done ? second : first;
+    }
+
+    private DaemonResult remove(String kind) {
+      return switch (objects.list(kind, stack)) {
+        case DockerApiResponse.Ok(JsonNode list) -> remove(kind, list);
+        case DockerApiResponse failure -> DockerResults.unknownOutcome(failure);
+      };
+    }
+
+    private DaemonResult remove(String kind, JsonNode list) {
+      DaemonResult combined = new DaemonResult.Done();
+      for (JsonNode object : list) {
+        String id = object.path("ID").asText(object.path("Id").asText());
+        combined = firstFailure(combined, delete(kind, id));
+      }
+      return combined;
+    }
+
+    private DaemonResult delete(String kind, String id) {
+      DockerApiResponse response = objects.remove(kind, id);
+      while (isInUse(response) && System.nanoTime() - deadline < 0) {
+        LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+        response = objects.remove(kind, id);
+      }
+      return toResult(response);
+    }
+
+    private static DaemonResult toResult(DockerApiResponse response) {
+      return switch (response) {
+        case DockerApiResponse.Ok ok -> new DaemonResult.Done();
+        case DockerApiResponse.Failed(int status, String message)
+            when status == 404 || message.endsWith(NOT_FOUND) ->
+            new DaemonResult.Done();
+        case DockerApiResponse.Failed(int status, String message) when message.contains(IN_USE) ->
+            new DaemonResult.Busy(message);
+        case DockerApiResponse failure -> DockerResults.unknownOutcome(failure);
+      };
+    }
+
+    private static boolean isInUse(DockerApiResponse response) {
+      return response instanceof DockerApiResponse.Failed(int status, String message)
+          && message.contains(IN_USE);
+    }
+  }
+
+  /**
+   * Pins images to digests. With only a tag, each node queries the registry before every container
+   * start, waits if the registry is unreachable, and can get a different image each time.
+   */
+  static final class ImageDigestResolver {
+    /** A deployment without Internet access is delayed once by this timeout. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * Results are cached, because Docker Hub rate limits every query of a deployment that keeps
+     * failing.
+     */
+    private static final Duration CACHE_TTL = Duration.ofHours(1);
+
+    private final DockerRegistryApi registry;
+    private final LongSupplier clock;
+    private final Map<String, CachedDigest> cache = new ConcurrentHashMap<>();
+
+    /** The digest that a tag resolved to, if the registry responded. */
+    private record CachedDigest(CompletableFuture<Optional<String>> digest, long resolvedAt) {}
+
+    /**
+     * Creates a resolver.
+     *
+     * @param clock monotonic time in nanoseconds
+     */
+    ImageDigestResolver(DockerRegistryApi registry, LongSupplier clock) {
+      this.registry = registry;
+      this.clock = clock;
+    }
+
+    /** Clears the cache, so that the next deployment resolves tags again. */
+    void clearCache() {
+      cache.clear();
+    }
+
+    RenderedStack pin(
+        List<SwarmStackService> running,
+        RenderedStack stack,
+        List<RegistryCredential> credentials) {
+      return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+              instanceof ComposeParseResult.Parsed(var file, var notices)
+          ? stack.withCompose(
+              ComposeYaml.withImages(file, images(running, file.services(), credentials)))
+          : stack;
+    }
+
+    /** Resolves all images in parallel. */
+    private Map<ServiceName, String> images(
+        List<SwarmStackService> running,
+        Map<ServiceName, ComposeService> desired,
+        List<RegistryCredential> credentials) {
+      Map<ServiceName, CompletableFuture<String>> lookups = new TreeMap<>();
+      desired.forEach(
+          (name, service) ->
+              lookups.put(
+                  name,
+                  running.stream()
+                      .filter(candidate -> candidate.name().equals(name))
+                      .findFirst()
+                      .flatMap(candidate -> currentImage(service, candidate))
+                      .or(() -> siblingImage(running, service.image()))
+                      .map(CompletableFuture::completedFuture)
+                      .orElseGet(() -> resolve(service.image(), credentials))));
+      Map<ServiceName, String> images = new TreeMap<>();
+      lookups.forEach((name, image) -> images.put(name, image.join()));
+      return images;
+    }
+
+    /**
+     * Reuses the running image, so that a moved tag replaces no container and a rollback gets the
+     * previous image. A manually set image stays until the service itself changes.
+     */
+    private static Optional<String> currentImage(
+        ComposeService desired, SwarmStackService running) {
+      return Optional.ofNullable(desired.metadata().deployLabels().get(ServiceHashLabel.NAME))
+          .flatMap(running::imageOf)
+          .or(
+              () ->
+                  Optional.of(running.image())
+                      .filter(image -> (image + "@").startsWith(desired.image() + "@")));
+    }
+
+    /**
+     * A new service gets the digest of a running service with the same tag, because a server and
+     * its worker must match.
+     */
+    private static Optional<String> siblingImage(List<SwarmStackService> running, String image) {
+      return running.stream()
+          .map(SwarmStackService::image)
+          .filter(existing -> existing.startsWith(image + "@"))
+          .findFirst();
+    }
+
+    private CompletableFuture<String> resolve(String image, List<RegistryCredential> credentials) {
+      return image.contains("@") || PushedImage.isPushed(image)
+          ? CompletableFuture.completedFuture(image)
+          : digest(image, RegistryCredential.find(credentials, image))
+              .thenApply(resolved -> resolved.map(digest -> image + "@" + digest).orElse(image));
+    }
+
+    private CompletableFuture<Optional<String>> digest(
+        String image, Optional<RegistryCredential> credential) {
+      return cache
+          .compute(
+              image + " " + credential.map(RegistryCredential::id).orElse(""),
+              (_, existing) ->
+                  existing != null
+                          && clock.getAsLong() - existing.resolvedAt() < CACHE_TTL.toNanos()
+                      ? existing
+                      : new CachedDigest(
+                          CompletableFuture.supplyAsync(
+                              () -> queryRegistry(image, credential), Thread::startVirtualThread),
+                          clock.getAsLong()))
+          .digest();
+    }
+
+    private Optional<String> queryRegistry(String image, Optional<RegistryCredential> credential) {
+      return registry.inspect(image, credential, TIMEOUT)
+              instanceof RegistryResponse.Manifest manifest
+          ? Optional.of(manifest.digest()).filter(digest -> !digest.isEmpty())
+          : Optional.empty();
     }
   }
 }

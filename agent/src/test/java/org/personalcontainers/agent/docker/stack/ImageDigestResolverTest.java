@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
+import org.personalcontainers.agent.docker.stack.StackOperations.ImageDigestResolver;
 import org.personalcontainers.core.compose.RenderedStack;
 
 /** Tests that a stack's containers use the same image, wherever and whenever they start. */

@@ -26,6 +26,7 @@ import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ConfigOrSecretExtractor.UploadedFiles;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;

@@ -5,13 +5,16 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.BackupLabels;
+import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
@@ -20,7 +23,11 @@ import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.yaml.ComposeReferenceCheck.Section;
+import org.personalcontainers.core.image.AutoUpdate;
+import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 
 /** Parses one service of a normalized compose file. */
@@ -236,6 +243,148 @@ final class ComposeServiceParser {
       BackupLabels.of(ComposeLabels.of(Optional.of(labels)), "");
     } catch (InvalidValueException invalid) {
       diagnostics.reject(labels, invalid.problem(), invalid.remedy());
+    }
+  }
+
+  /** Validates the labels that configure automatic image updates. */
+  private record AutoUpdateLabelCheck(ComposeDiagnostics diagnostics) {
+    void check(ComposeNode service, Optional<String> image) {
+      service
+          .child("labels")
+          .filter(labels -> ComposeLabels.of(Optional.of(labels)).containsKey(AutoUpdate.LABEL))
+          .ifPresent(
+              labels ->
+                  diagnostics.warn(
+                      labels,
+                      AutoUpdate.LABEL + " has no effect as a container label",
+                      "move it to deploy: {labels: ...}"));
+      service
+          .descendant("deploy", "labels")
+          .ifPresent(labels -> checkValues(labels, image.flatMap(ImageReference::parse)));
+    }
+
+    private void checkValues(ComposeNode labels, Optional<ImageReference> image) {
+      Map<String, String> values = ComposeLabels.of(Optional.of(labels));
+      String label = AutoUpdate.LABEL;
+      try {
+        Optional<UpdatePolicy> policy =
+            Optional.ofNullable(values.get(label)).map(UpdatePolicy::parse);
+        if (policy.isPresent() && image.isPresent()) {
+          checkTag(ComposeLabels.find(labels, label), policy.get(), image.get());
+        }
+        label = AutoUpdate.INTERVAL_LABEL;
+        Optional.ofNullable(values.get(label)).ifPresent(AutoUpdate::parseInterval);
+      } catch (InvalidValueException invalid) {
+        ComposeNode node = ComposeLabels.find(labels, label);
+        diagnostics.reject(node, invalid.problem(), invalid.remedy());
+      }
+    }
+
+    private void checkTag(ComposeNode node, UpdatePolicy policy, ImageReference image) {
+      if (!image.hasTag()) {
+        diagnostics.warn(
+            node, "an image with a digest and no tag is never updated", "add the tag to follow");
+      } else if ((policy == UpdatePolicy.PATCH || policy == UpdatePolicy.MINOR)
+          && !policy.canChangeTag(image.tag())) {
+        diagnostics.warn(
+            node,
+            "tag \"%s\" has no %s version, so only its digest is updated"
+                .formatted(image.tag(), policy.label()),
+            "use a tag such as 1.2.3, or the policy digest");
+      }
+    }
+  }
+
+  /** Parses a service mount in short or long syntax. */
+  private record ServiceMountParser(ComposeDiagnostics diagnostics) {
+    private static final Set<String> TYPES =
+        Set.of("volume", "bind", "tmpfs", "npipe", "cluster", "image");
+
+    Optional<ServiceMount> parse(ComposeNode node) {
+      return node.tree() instanceof YamlNode.Scalar scalar
+          ? diagnostics.parse(node.path(), scalar, ServiceMountParser::parseShort)
+          : parseLong(node);
+    }
+
+    private static ServiceMount parseShort(String text) {
+      List<String> parts = List.of(text.split(":", -1));
+      if (parts.size() > 3 || parts.contains("")) {
+        throw new InvalidValueException(
+            "invalid mount " + quoted(text),
+            "use a mount such as ./conf:/etc/conf:ro or data:/data");
+      }
+      if (parts.size() == 1) {
+        return new ServiceMount.Volume(Optional.empty(), target(text));
+      }
+      String source = parts.getFirst();
+      return isPath(source)
+          ? bind(source, target(parts.get(1)))
+          : new ServiceMount.Volume(Optional.of(new ResourceName(source)), target(parts.get(1)));
+    }
+
+    private static boolean isPath(String source) {
+      return source.startsWith(".") || source.startsWith("/") || source.startsWith("~");
+    }
+
+    private static ServiceMount bind(String source, String target) {
+      return source.startsWith("/")
+          ? new ServiceMount.HostBind(source, target)
+          : new ServiceMount.LocalBind(BindSourcePath.of(source), target);
+    }
+
+    private static String target(String path) {
+      if (!path.startsWith("/")) {
+        throw new InvalidValueException(
+            "container path " + quoted(path) + " is not absolute",
+            "use a path that starts with /, such as /data");
+      }
+      return path;
+    }
+
+    private Optional<ServiceMount> parseLong(ComposeNode node) {
+      Optional<ComposeNode> type = node.child("type");
+      Optional<String> target = required(node, "target", "/data");
+      if (type.isEmpty() || !TYPES.contains(type.get().text().orElse(""))) {
+        ComposeNode location = type.orElse(node);
+        diagnostics.reject(
+            location,
+            type.isEmpty() ? "type is missing" : "unknown mount type",
+            "set type to volume, bind or tmpfs");
+        return Optional.empty();
+      }
+      return target.flatMap(path -> parseLong(node, type.get().text().orElse(""), path));
+    }
+
+    private Optional<ServiceMount> parseLong(ComposeNode node, String type, String target) {
+      return switch (type) {
+        case "bind" ->
+            required(node, "source", "/srv/data")
+                .flatMap(source -> parseKey(node, "source", text -> longBind(text, target)));
+        case "volume" -> Optional.of(new ServiceMount.Volume(volume(node), target));
+        default -> Optional.of(new ServiceMount.Ephemeral(target));
+      };
+    }
+
+    /** In the long syntax, a bare name is a relative path. */
+    private static ServiceMount longBind(String source, String target) {
+      return bind(isPath(source) ? source : "./" + source, target);
+    }
+
+    private Optional<ResourceName> volume(ComposeNode node) {
+      return parseKey(node, "source", ResourceName::new);
+    }
+
+    private Optional<String> required(ComposeNode node, String key, String example) {
+      if (node.child(key).isEmpty()) {
+        diagnostics.reject(node, key + " is missing", "add " + key + ": " + example);
+      }
+      return key.equals("target")
+          ? parseKey(node, key, ServiceMountParser::target)
+          : node.textAt(key);
+    }
+
+    private <T> Optional<T> parseKey(ComposeNode node, String key, Function<String, T> parser) {
+      return node.child(key).flatMap(child -> diagnostics.parse(child, parser));
     }
   }
 }

@@ -1,15 +1,19 @@
 package org.personalcontainers.core.compose.yaml;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.personalcontainers.core.compose.ConfigOrSecret;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ContentHashedName;
+import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.SecretReference;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
@@ -119,5 +123,30 @@ final class ConfigOrSecretExtractor {
 
   SortedMap<ContentHashedName, SwarmConfigOrSecret> extracted() {
     return extracted;
+  }
+
+  /**
+   * The files that were uploaded with a compose file. Records the paths that are requested but
+   * missing.
+   */
+  static final class UploadedFiles {
+    private final Map<LocalFilePath, byte[]> contents;
+    private final List<LocalFilePath> missing = new ArrayList<>();
+
+    UploadedFiles(Map<LocalFilePath, byte[]> contents) {
+      this.contents = contents;
+    }
+
+    Optional<byte[]> find(LocalFilePath path) {
+      Optional<byte[]> content = Optional.ofNullable(contents.get(path));
+      if (content.isEmpty()) {
+        missing.add(path);
+      }
+      return content;
+    }
+
+    List<LocalFilePath> missing() {
+      return List.copyOf(new TreeSet<>(missing));
+    }
   }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.yaml.InterpolationParser.InterpolationException;
 import org.personalcontainers.core.compose.yaml.InterpolationTemplate.Absence;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;

@@ -4,13 +4,18 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
+import org.personalcontainers.core.spec.AlertUrl;
 import org.personalcontainers.core.spec.CaCertificate;
 import org.personalcontainers.core.spec.DnsSpec;
 import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.DynamicDnsSpec;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.IngressSpec;
@@ -18,14 +23,18 @@ import org.personalcontainers.core.spec.IngressSpec.Acme;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
 import org.personalcontainers.core.spec.IngressSpec.NodeSelection;
 import org.personalcontainers.core.spec.IngressSpec.Ui;
+import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlScalars;
+import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Parses the {@code ingress} section. */
 record IngressParser(
@@ -240,5 +249,123 @@ record IngressParser(
                 "use "
                     + String.join(", ", keywords)
                     + " or the https:// URL of an ACME directory"));
+  }
+
+  /** Parses {@code ingress.dynamic_dns}. */
+  private record DynamicDnsParser(ParseContext context, MappingReader fields) {
+    static final SpecSection<DynamicDnsSpec> KEYS = new SpecSection<>();
+    private static final SpecKey<Boolean> ENABLED =
+        KEYS.key("enabled", ScalarTypes.bool(), DynamicDnsSpec::enabled)
+            .orDefault(true, "the records follow the public address");
+    private static final String ADOPT =
+        KEYS.optionalCollection(
+            "adopt",
+            ValuePrinter.list(),
+            spec -> Optional.of(spec.adopt()).filter(it -> !it.isEmpty()));
+    private static final SpecKey<SecretName> URL =
+        KEYS.optionalKey(
+            "url_secret", ScalarTypes.name("ddns_url", SecretName::new), DynamicDnsSpec::urlSecret);
+    private static final String LOOKUP =
+        KEYS.optionalCollection(
+            "lookup",
+            ValuePrinter.list(),
+            spec -> Optional.of(spec.lookup()).filter(it -> !it.isEmpty()));
+
+    DynamicDnsSpec parse(Optional<DnsSpec> dns) {
+      DynamicDnsSpec spec =
+          new DynamicDnsSpec(
+              fields.read(ENABLED).orElse(true),
+              list(ADOPT, "example.org", text -> inZone(new DomainName(text), dns)),
+              fields.read(URL),
+              list(LOOKUP, "https://ip.example.org", DynamicDnsParser::url));
+      if (spec.enabled() && dns.isEmpty() && !fields.has(URL)) {
+        context.add(
+            fields.path(ENABLED),
+            "dynamic DNS has no provider",
+            "add ingress.zones, or url_secret with the name of a secret that contains an update URL");
+      }
+      return spec;
+    }
+
+    private static DomainName inZone(DomainName name, Optional<DnsSpec> dns) {
+      return dns.flatMap(it -> it.zoneOf(name))
+          .map(_ -> name)
+          .orElseThrow(
+              () ->
+                  new InvalidValueException(
+                      name + " is in no known DNS zone", "add its zone to ingress.zones"));
+    }
+
+    private static URI url(String text) {
+      return AlertUrl.parse(text)
+          .orElseThrow(
+              () ->
+                  new InvalidValueException("invalid URL", "use a URL that starts with https://"));
+    }
+
+    private <T> List<T> list(String key, String example, Function<String, T> parser) {
+      fields.recordOrigin(key);
+      List<T> values = new ArrayList<>();
+      for (YamlNode item :
+          fields
+              .node(key)
+              .map(node -> node instanceof YamlNode.Sequence list ? list.items() : List.of(node))
+              .orElse(List.of())) {
+        context.markExplicit(fields.path(key));
+        if (item instanceof YamlNode.Scalar scalar) {
+          MappingReader.parse(
+                  context, fields.path(key), scalar, ScalarTypes.custom(example, parser))
+              .ifPresent(values::add);
+        } else {
+          context.add(
+              fields.path(key),
+              item.position(),
+              "expected text, found " + YamlValueDescriptions.describe(item),
+              "use a list such as [" + example + "]");
+        }
+      }
+      return values.stream().distinct().toList();
+    }
+  }
+
+  /** Parses the {@code ingress.internal} section. */
+  private static final class InternalIngressParser {
+    static final SpecSection<InternalIngress> KEYS = new SpecSection<>();
+
+    private static final SpecKey<Subnet> ADDRESS =
+        KEYS.key(
+                "address",
+                ScalarTypes.custom("192.168.1.11", InternalIngress::parseAddresses)
+                    .printedAs(addresses -> YamlScalars.format(InternalIngress.format(addresses))),
+                InternalIngress::addresses)
+            .required();
+
+    private static final SpecKey<Integer> PORT =
+        KEYS.key(
+                "port",
+                ScalarTypes.custom("8443", InternalIngressParser::port).printedAs(String::valueOf),
+                InternalIngress::port)
+            .orDefault(InternalIngress.CONTAINER_PORT, "the public ingress uses 443");
+
+    private static final SpecKey<Challenge> CHALLENGE =
+        KEYS.key("challenge", ScalarTypes.oneOf(Challenge.values()), InternalIngress::challenge)
+            .orDefault(Challenge.DNS, "internal names need no public address");
+
+    static Optional<InternalIngress> parse(MappingReader fields) {
+      Optional<Subnet> addresses = fields.read(ADDRESS);
+      Optional<Integer> port = fields.read(PORT);
+      Optional<Challenge> challenge = fields.read(CHALLENGE);
+      return addresses.isPresent() && port.isPresent() && challenge.isPresent()
+          ? Optional.of(new InternalIngress(addresses.get(), port.get(), challenge.get()))
+          : Optional.empty();
+    }
+
+    private static int port(String text) {
+      if (!text.matches("[1-9][0-9]{0,8}")) {
+        throw new InvalidValueException(
+            "invalid port " + InvalidValueException.quoted(text), "use a port from 1 to 65535");
+      }
+      return InternalIngress.checkPort(Integer.parseInt(text));
+    }
   }
 }

@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.StorageSpec.Driver;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -110,5 +112,155 @@ record StorageParser(ParseContext context, PartialNodeSpecs nodes) {
         .map(PartialVolumeSpec::spec)
         .forEach(volume -> specs.put(volume.name(), volume));
     return specs;
+  }
+
+  /** Validates a volume's replicas and arbiter against the nodes. */
+  private record ReplicaValidator(
+      ParseContext context, PartialNodeSpecs nodes, Optional<Driver> driver) {
+    void validate(List<PartialVolumeSpec> volumes) {
+      volumes.forEach(this::validate);
+    }
+
+    private void validate(PartialVolumeSpec volume) {
+      volume.replicas().ifPresent(replicas -> checkCount(volume, replicas));
+      checkArbiter(volume);
+      if (driver.equals(Optional.of(Driver.LOCAL))) {
+        checkLocal(volume);
+      }
+    }
+
+    private void checkCount(PartialVolumeSpec volume, int replicas) {
+      KeyPath path = volume.path().key("replicas");
+      boolean hasArbiter = volume.fields().has("arbiter");
+      if (replicas == 0) {
+        context.add(
+            path,
+            "a volume requires at least one replica",
+            "use replicas: 3, or replicas: 1 on a single node");
+      } else if (replicas == 2 && !hasArbiter) {
+        rejectTwoReplicas(volume);
+      } else if (replicas % 2 == 0 && !hasArbiter) {
+        context.add(
+            path,
+            replicas
+                + " replicas are unsafe: a network failure can split them into two equal halves, and"
+                + " neither half has quorum",
+            "use an odd number such as " + (replicas - 1));
+      } else {
+        checkEnoughNodes(volume, replicas, hasArbiter && replicas == 2 ? 1 : 0);
+      }
+      checkListedNodes(volume, replicas);
+    }
+
+    /** Two replicas without an arbiter cannot determine which one is correct when they differ. */
+    private void rejectTwoReplicas(PartialVolumeSpec volume) {
+      context.add(
+          volume.path().key("replicas"),
+          "2 replicas without an arbiter (a third node that breaks ties) are prone to split-brain",
+          twoReplicasRemedy(volume));
+    }
+
+    private String twoReplicasRemedy(PartialVolumeSpec volume) {
+      return switch (nodes.count().orElse(3)) {
+        case 1 -> "use 1, or add two more nodes and use 3";
+        case 2 -> "add a third node, and either use 3 or set that node as arbiter";
+        default ->
+            "use replicas: 3, or keep replicas: 2 and add arbiter: " + arbiterCandidate(volume);
+      };
+    }
+
+    private String arbiterCandidate(PartialVolumeSpec volume) {
+      return nodes.nodes().reversed().stream()
+          .flatMap(node -> node.name().stream())
+          .filter(node -> !volume.nodes().contains(node))
+          .map(NodeName::value)
+          .findFirst()
+          .orElse("pi3");
+    }
+
+    private void checkEnoughNodes(PartialVolumeSpec volume, int replicas, int arbiters) {
+      int needed = replicas + arbiters;
+      int available = nodes.count().orElse(needed);
+      if (available >= needed) {
+        return;
+      }
+      String replicaCount = YamlKeywords.count(replicas, "replica", "replicas");
+      String arbiter = arbiters == 0 ? "" : " and an arbiter";
+      context.add(
+          volume.path().key("replicas"),
+          replicaCount
+              + arbiter
+              + (needed == 1 ? " requires " : " require ")
+              + needed
+              + " nodes, but there "
+              + (available == 1 ? "is 1" : "are " + available),
+          "add "
+              + YamlKeywords.count(needed - available, "node", "nodes")
+              + ", or use "
+              + fewerReplicasRemedy(volume, arbiters));
+    }
+
+    private static String fewerReplicasRemedy(PartialVolumeSpec volume, int arbiters) {
+      return arbiters == 0
+          ? "storage: {driver: local}, or replicas: 1 for " + volume.path()
+          : "replicas: 1 and no arbiter";
+    }
+
+    private void checkListedNodes(PartialVolumeSpec volume, int replicas) {
+      int listed = volume.nodes().size();
+      if (listed > 0 && listed != replicas) {
+        context.add(
+            volume.path().key("nodes"),
+            YamlKeywords.count(listed, "node is", "nodes are")
+                + " listed for "
+                + YamlKeywords.count(replicas, "replica", "replicas"),
+            "list one node per replica, not counting the arbiter");
+      }
+    }
+
+    private void checkArbiter(PartialVolumeSpec volume) {
+      KeyPath path = volume.path().key("arbiter");
+      volume
+          .arbiter()
+          .filter(volume.nodes()::contains)
+          .ifPresent(
+              node ->
+                  context.add(
+                      path,
+                      node + " holds a replica, so it cannot also be the arbiter",
+                      "choose a node that is not in this volume's nodes list"));
+      volume
+          .replicas()
+          .filter(replicas -> replicas != 2 && volume.arbiter().isPresent())
+          .ifPresent(
+              replicas ->
+                  context.add(
+                      path,
+                      "an arbiter requires 2 replicas, but replicas is " + replicas,
+                      "use replicas: 2, or remove arbiter"));
+    }
+
+    private void checkLocal(PartialVolumeSpec volume) {
+      Optional<Integer> replicas = volume.replicas();
+      boolean enoughNodes = replicas.orElse(1) <= nodes.count().orElse(1);
+      if (replicas.orElse(1) > 2 && enoughNodes) {
+        rejectForLocal(
+            volume.path().key("replicas"), "the local driver does not support replication");
+      }
+      if (volume.arbiter().isPresent()) {
+        rejectForLocal(
+            volume.path().key("arbiter"), "the local driver does not support an arbiter");
+      }
+      if (!volume.nodes().isEmpty()) {
+        rejectForLocal(
+            volume.path().key("nodes"),
+            "the local driver does not support selecting nodes: it creates a directory on every"
+                + " node");
+      }
+    }
+
+    private void rejectForLocal(KeyPath path, String message) {
+      context.add(path, message, "remove the key, or use storage: {driver: gluster}");
+    }
   }
 }

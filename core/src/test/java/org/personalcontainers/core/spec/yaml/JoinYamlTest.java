@@ -17,6 +17,7 @@ import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.spec.yaml.JoinYaml.JoinFileParser;
 
 class JoinYamlTest {
   private static final Path REFERENCE = Path.of("../docs/reference/join.yml");

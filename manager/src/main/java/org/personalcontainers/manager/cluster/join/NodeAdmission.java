@@ -2,18 +2,27 @@ package org.personalcontainers.manager.cluster.join;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.CommitResult;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.store.events.EventSink;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.KeyFingerprint;
@@ -336,5 +345,113 @@ public final class NodeAdmission {
           new Result.Rejected(reason, remedy.orElse("fix the problem and try again"));
       case CommitResult.Unknown(String reason) -> new Result.Unknown(reason);
     };
+  }
+
+  /** A bounded list of the nodes that proved a join key but were not admitted automatically. */
+  private static final class PendingJoinRequests {
+    private static final int MAX_REQUESTS = 64;
+    private static final Duration EXPIRES_AFTER = Duration.ofMinutes(2);
+
+    private final LongSupplier nanos;
+    private final Map<KeyFingerprint, Request> requests = new LinkedHashMap<>();
+
+    record Request(
+        JoiningNode candidate,
+        NodePublicKey key,
+        NodeList.Cause cause,
+        String reason,
+        long since,
+        long lastSeen) {}
+
+    PendingJoinRequests(LongSupplier nanos) {
+      this.nanos = nanos;
+    }
+
+    synchronized void put(
+        JoiningNode candidate, NodePublicKey key, NodeList.Cause cause, String reason) {
+      removeExpired();
+      long now = nanos.getAsLong();
+      Optional<Request> before = Optional.ofNullable(requests.get(key.fingerprint()));
+      if (before.isPresent() || requests.size() < MAX_REQUESTS) {
+        long since = before.map(Request::since).orElse(now);
+        requests.put(key.fingerprint(), new Request(candidate, key, cause, reason, since, now));
+      }
+    }
+
+    private void removeExpired() {
+      long now = nanos.getAsLong();
+      requests.values().removeIf(request -> now - request.lastSeen() > EXPIRES_AFTER.toNanos());
+    }
+
+    synchronized void remove(NodePublicKey key) {
+      requests.remove(key.fingerprint());
+    }
+
+    synchronized List<Request> named(NodeName name) {
+      removeExpired();
+      return requests.values().stream()
+          .filter(request -> request.candidate().name().equals(name))
+          .toList();
+    }
+
+    synchronized List<NodeList.PendingNode> list() {
+      removeExpired();
+      List<NodeList.PendingNode> pending = new ArrayList<>();
+      for (Request request : requests.values()) {
+        pending.add(
+            new NodeList.PendingNode(
+                request.candidate().name(),
+                request.candidate().address(),
+                request.key().fingerprint().value(),
+                request.cause(),
+                request.reason(),
+                Duration.ofNanos(nanos.getAsLong() - request.since()).toSeconds()));
+      }
+      return pending;
+    }
+  }
+
+  /**
+   * Gives a member's name to a new machine that the operator confirmed, and revokes the old
+   * machine's key, in one commit. The spec does not change: the planner sees an empty node and sets
+   * it up.
+   */
+  private record ReplaceNodeChange(
+      JoinStore store,
+      InstantSource clock,
+      JoiningNode candidate,
+      NodePublicKey identity,
+      String actor)
+      implements StateChangeRequest {
+    @Override
+    public StateChangeRequest.Proposal apply(ClusterState state) {
+      NodeName name = candidate.name();
+      Optional<NodeSpec> nodeSpec = state.spec().node(name);
+      Optional<StoredDocument> document =
+          Optional.ofNullable(store.documents().get(AdmissionRecord.name(name)));
+      if (nodeSpec.isEmpty() || document.isEmpty()) {
+        return new StateChangeRequest.Proposal.Rejected(
+            "cannot replace node " + name + ": it is not a member");
+      }
+      if (!nodeSpec.get().address().equals(candidate.address())) {
+        return new StateChangeRequest.Proposal.Rejected(
+            "the node's address is %s in cluster.yml, but its join request came from %s"
+                .formatted(nodeSpec.get().address(), candidate.address()));
+      }
+      var record =
+          new AdmissionRecord(candidate, identity, actor, clock.instant(), Optional.empty());
+      List<DocumentWrite> writes = new ArrayList<>();
+      writes.add(record.overwrite(document.get().revision()));
+      revoke(AdmissionRecord.read(document.get()).key().fingerprint()).ifPresent(writes::add);
+      return new StateChangeRequest.Proposal.Accepted(state, writes);
+    }
+
+    /** Cloned disks share one key, which stays valid while another member uses it. */
+    private Optional<DocumentWrite> revoke(KeyFingerprint oldKey) {
+      SortedMap<DocumentName, StoredDocument> all = store.documents();
+      return AdmissionRecord.isKeyUsedByOtherNode(all, candidate.name(), oldKey)
+          ? RevocationList.reinstate(all, identity.fingerprint())
+          : Optional.of(RevocationList.replace(all, oldKey, identity.fingerprint()));
+    }
   }
 }

@@ -1,18 +1,25 @@
 package org.personalcontainers.manager.cluster.membership;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.StoreResult;
 
@@ -252,6 +259,152 @@ final class MembershipPass {
       return context
           .send(status.node(), new MemberCommand.StoreKeys(context.encryption().keyring().export()))
           .filter(updated -> updated.member().equals(status.member()));
+    }
+  }
+
+  /**
+   * Transfers leadership away from a leader that should no longer be a manager. A leader cannot
+   * remove itself, so it steps down and the next leader removes it.
+   *
+   * @param target the nodes that should be managers, in order of preference
+   */
+  private record LeadershipTransfer(
+      DocumentStore store, MembershipContext context, SequencedSet<NodeName> target) {
+    /** A leader that is only missing from cluster.yml, and was not removed, stays. */
+    private boolean isDue() {
+      NodeName self = context.self().node();
+      boolean unmanaged =
+          !context.state().spec().nodes().containsKey(self) && !context.isRemoved(self);
+      return !target.isEmpty() && !target.contains(self) && !unmanaged;
+    }
+
+    /**
+     * Returns the target until the transfer. The leader takes the slot of a node that has not
+     * joined yet, never that of a member.
+     */
+    SequencedSet<NodeName> interimTarget() {
+      SequencedSet<NodeName> all = new LinkedHashSet<>(target);
+      if (isDue()) {
+        target.reversed().stream().filter(this::isMissing).findFirst().ifPresent(all::remove);
+      }
+      all.addFirst(context.self().node());
+      return all;
+    }
+
+    private boolean isMissing(NodeName node) {
+      return context.members().stream().noneMatch(member -> member.node().equals(node));
+    }
+
+    /**
+     * Returns whether every other member is desired and able to lead, since any of them can be
+     * elected. A removed leader also yields to a member that is not desired, because it removes no
+     * such member; that one transfers leadership again.
+     */
+    boolean isReady(SortedMap<NodeName, ManagerStatus> statuses) {
+      List<MemberId> others =
+          context.members().stream().filter(member -> !member.equals(context.self())).toList();
+      return isDue()
+          && !others.isEmpty()
+          && others.stream().allMatch(member -> canLead(member, statuses));
+    }
+
+    /** Requires all committed entries and the encryption keys. */
+    private boolean canLead(MemberId member, SortedMap<NodeName, ManagerStatus> statuses) {
+      return (target.contains(member.node()) || context.isRemoved(context.self().node()))
+          && Optional.ofNullable(store.followers().get(member))
+              .filter(follower -> follower.lag() == 0)
+              .isPresent()
+          && Optional.ofNullable(statuses.get(member.node()))
+              .filter(status -> status.hasAllKeys(context.encryption().keyring()))
+              .isPresent();
+    }
+
+    /**
+     * Blocks. If the others elect no leader, this manager is elected again and a later pass
+     * retries.
+     */
+    void stepDown() {
+      StoreResult result = store.remove(context.self());
+      if (result instanceof StoreResult.NotLeader) {
+        context.recordEvent(
+            EventType.LEADERSHIP_TRANSFERRED,
+            context.self().node(),
+            "node should no longer be a manager; transferring leadership");
+      } else {
+        context.logProblem("leadership transfer failed: " + result.describe());
+      }
+    }
+  }
+
+  /**
+   * Updates Raft member addresses to match cluster.yml: one member per pass, and the leader last. A
+   * reachable agent does not prove that the Raft port is reachable, so a moved member must respond
+   * before the next one is moved.
+   *
+   * @param reachable the nodes whose agents respond at their configured addresses
+   */
+  private record MemberAddressUpdater(
+      DocumentStore store, MembershipContext context, SortedMap<NodeName, NodeStatus> reachable) {
+    private static final Duration MAX_RESPONSE_AGE = Duration.ofSeconds(1);
+
+    void updateOne(Predicate<MemberId> responds) {
+      store.members().entrySet().stream()
+          .sorted(Comparator.comparing(member -> member.getKey().equals(context.self())))
+          .filter(member -> responds.test(member.getKey()) && hasMoved(member))
+          .filter(member -> hasLostOldAddress(member) || hasQuorumWithout(member.getKey()))
+          .findFirst()
+          .ifPresent(member -> move(member.getKey(), specAddress(member).orElseThrow()));
+    }
+
+    private boolean hasMoved(Map.Entry<MemberId, MemberAddress> member) {
+      return specAddress(member).filter(address -> !address.equals(member.getValue())).isPresent();
+    }
+
+    private Optional<MemberAddress> specAddress(Map.Entry<MemberId, MemberAddress> member) {
+      return Optional.ofNullable(context.state().spec().nodes().get(member.getKey().node()))
+          .filter(node -> reachable.containsKey(node.name()))
+          .map(node -> new MemberAddress(node.address().value(), member.getValue().port()));
+    }
+
+    /** Returns whether the machine no longer has the member's old address. */
+    private boolean hasLostOldAddress(Map.Entry<MemberId, MemberAddress> member) {
+      return Optional.ofNullable(reachable.get(member.getKey().node()))
+          .flatMap(status -> status.machine().ifKnown())
+          .map(MachineStatus::addresses)
+          .filter(addresses -> !addresses.containsKey(new IpAddress(member.getValue().host())))
+          .isPresent();
+    }
+
+    /**
+     * Returns whether quorum survives if the member is unreachable at its new address. A single
+     * member can always move.
+     */
+    private boolean hasQuorumWithout(MemberId moving) {
+      long others =
+          store.members().keySet().stream()
+              .filter(other -> !other.equals(moving) && isResponsive(other))
+              .count();
+      int members = store.members().size();
+      return members == 1 || others * 2 > members;
+    }
+
+    private boolean isResponsive(MemberId member) {
+      return member.equals(context.self())
+          || Optional.ofNullable(store.followers().get(member))
+              .filter(follower -> follower.sinceLastResponse().compareTo(MAX_RESPONSE_AGE) < 0)
+              .isPresent();
+    }
+
+    private void move(MemberId member, MemberAddress address) {
+      StoreResult result = store.add(member, address);
+      if (result instanceof StoreResult.Committed) {
+        context.recordEvent(
+            EventType.MANAGER_ADDRESS_CHANGED, member.node(), "Raft address changed to " + address);
+      } else {
+        context.logProblem(
+            "cannot change the Raft address of %s to %s: %s"
+                .formatted(member, address, result.describe()));
+      }
     }
   }
 }

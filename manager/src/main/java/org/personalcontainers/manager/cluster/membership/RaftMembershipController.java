@@ -2,23 +2,32 @@ package org.personalcontainers.manager.cluster.membership;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.manager.control.planner.DesiredManagers;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.reconciler.Stopwatch;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.StateSchema;
+import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.manager.store.encryption.StoreEncryption;
 import org.personalcontainers.manager.store.events.EventSink;
 
@@ -184,5 +193,120 @@ public final class RaftMembershipController implements AutoCloseable {
   public void close() {
     task.stop();
     services.client().close();
+  }
+
+  /**
+   * Makes a leader step down if it cannot read the cluster state because a newer manager wrote it.
+   * Nothing would be reconciled while it is the leader. It remains a Raft member.
+   */
+  static final class OutdatedLeaderHandover {
+    /** Limits how fast leadership rotates if the other managers are outdated too. */
+    static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
+
+    private final RaftMembershipController.Services services;
+    private final LongSupplier nanoClock;
+    private long nextAttempt;
+
+    OutdatedLeaderHandover(RaftMembershipController.Services services, LongSupplier nanoClock) {
+      this.services = services;
+      this.nanoClock = nanoClock;
+      this.nextAttempt = nanoClock.getAsLong();
+    }
+
+    boolean isDue() {
+      return store().role() instanceof RaftRole.Leader
+          && store().members().size() > 1
+          && nanoClock.getAsLong() - nextAttempt >= 0
+          && !canReadState();
+    }
+
+    private DocumentStore store() {
+      return services.store();
+    }
+
+    private boolean canReadState() {
+      try {
+        Optional<ClusterState> _ = ClusterStateDocument.of(store());
+        return !StateSchema.CURRENT.isOlderThan(store());
+      } catch (DecodeException e) {
+        return false;
+      }
+    }
+
+    /** Blocks. If the others elect no leader, this manager is elected again and retries. */
+    void run(long term) {
+      Duration delay = tryStepDown(term) ? MIN_INTERVAL : MembershipSchedule.MIN_INTERVAL;
+      nextAttempt = nanoClock.getAsLong() + delay.toNanos();
+    }
+
+    /**
+     * A new leader may not have applied all its entries yet. Only a quorum round ensures that it
+     * reads the latest state.
+     */
+    private boolean tryStepDown(long term) {
+      StoreResult round = store().confirmLeadership(term);
+      if (!(round instanceof StoreResult.Committed || round instanceof StoreResult.Incompatible)
+          || canReadState()) {
+        return false;
+      }
+      StoreResult result = store().remove(services.self());
+      if (result instanceof StoreResult.NotLeader) {
+        services
+            .eventLog()
+            .record(
+                EventType.MANAGER_OUTDATED,
+                EventSubject.node(services.self().node()),
+                "manager is too old to read the cluster state and is transferring leadership; upgrade"
+                    + " personal-containers-manager on this node");
+        return true;
+      }
+      services.log().accept("leadership transfer failed: " + result.describe());
+      return false;
+    }
+  }
+
+  /** Schedules membership passes, backing off while nothing changes. */
+  static final class MembershipSchedule {
+    /** The initial interval between passes while there is work to do. */
+    static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
+
+    /** How often the leader verifies the identity of all managers. */
+    static final Duration HEALTH_CHECK_INTERVAL = Duration.ofSeconds(30);
+
+    private final LongSupplier nanoClock;
+    private Duration interval = MIN_INTERVAL;
+    private long lastPassAt;
+    private Set<NodeName> lastReachable = Set.of();
+
+    MembershipSchedule(LongSupplier nanoClock) {
+      this.nanoClock = nanoClock;
+      this.lastPassAt = nanoClock.getAsLong() - HEALTH_CHECK_INTERVAL.toNanos();
+    }
+
+    /**
+     * Returns whether a pass is due. A change in the reachable nodes resets the backoff, because
+     * earlier passes may have failed for lack of that node.
+     *
+     * @param reachable the reachable nodes
+     */
+    boolean isDue(boolean converged, Set<NodeName> reachable) {
+      if (!reachable.equals(lastReachable)) {
+        lastReachable = Set.copyOf(reachable);
+        interval = MIN_INTERVAL;
+      }
+      Duration delay = converged ? HEALTH_CHECK_INTERVAL : interval;
+      return nanoClock.getAsLong() - lastPassAt >= delay.toNanos();
+    }
+
+    void onPassStarted() {
+      lastPassAt = nanoClock.getAsLong();
+    }
+
+    void onPassEnded(boolean changed) {
+      interval =
+          changed
+              ? MIN_INTERVAL
+              : Collections.min(List.of(interval.multipliedBy(2), HEALTH_CHECK_INTERVAL));
+    }
   }
 }

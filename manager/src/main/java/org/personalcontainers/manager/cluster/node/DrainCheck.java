@@ -3,12 +3,18 @@ package org.personalcontainers.manager.cluster.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.ledger.BlockLedger;
+import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
@@ -157,5 +163,36 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
             .orElse("start another node first; to list nodes, run: pcctl node ls");
     return ApiException.conflict(
         "cannot drain node " + node + ": it is the last active node", remedy);
+  }
+
+  /**
+   * Finds the services whose constraints or named volumes allow only one node.
+   *
+   * @param node the node's swarm entries; there are several if it has rejoined
+   * @param others the other active nodes
+   */
+  record PinnedServices(List<SwarmNode> node, List<SwarmNode> others) {
+
+    PinnedServices {
+      node = List.copyOf(node);
+      others = List.copyOf(others);
+    }
+
+    List<ServiceName> in(RenderedStack stack) {
+      return ComposeYaml.services(stack).filter(this::isPinned).map(ComposeService::name).toList();
+    }
+
+    private boolean isPinned(ComposeService service) {
+      PlacementConstraints constraints =
+          new PlacementConstraints(
+              service.metadata().constraints().stream()
+                  .filter(constraint -> !constraint.contains(BlockVolumeName.LABEL_PREFIX))
+                  .toList());
+      Predicate<SwarmNode> canRun =
+          member ->
+              constraints.allow(member)
+                  && NamedVolumes.node(service).map(member.hostname()::equals).orElse(true);
+      return node.stream().anyMatch(canRun) && others.stream().noneMatch(canRun);
+    }
   }
 }

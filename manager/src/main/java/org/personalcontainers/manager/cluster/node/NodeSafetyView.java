@@ -18,6 +18,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.manager.cluster.node.DrainCheck.PinnedServices;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.BindMountUsers;

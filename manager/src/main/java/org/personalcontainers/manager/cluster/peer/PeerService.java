@@ -3,30 +3,39 @@ package org.personalcontainers.manager.cluster.peer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.cluster.peer.PeerRequest.ForwardedResponse;
+import org.personalcontainers.manager.cluster.peer.PeerRequest.PeerState;
 import org.personalcontainers.manager.cluster.peer.jgroups.PeerGroup;
 import org.personalcontainers.manager.cluster.peer.jgroups.PeerListener;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.state.CachedObservations;
 import org.personalcontainers.manager.control.state.ManagerPeers;
 import org.personalcontainers.manager.store.encryption.EncryptionKeyHolder;
+import org.personalcontainers.manager.store.encryption.EncryptionKeyring;
 import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.store.events.EventRecord;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
+import org.personalcontainers.transport.identity.RemotePeer;
 
 /**
  * Connects this manager to its peers. It joins the peer group, rejoins when necessary, broadcasts
@@ -281,5 +290,166 @@ public final class PeerService implements ManagerPeers, AutoCloseable {
   public interface GroupConnector {
     /** Blocks until this manager is in the group, alone or with others. */
     PeerGroup join(NodeName self, PeerConfig config, PeerListener listener) throws IOException;
+  }
+
+  /**
+   * Handles requests from other managers.
+   *
+   * @param observations all observations of the last pass, if this manager is the leader
+   */
+  private record PeerRequestHandler(
+      EventLog eventLog,
+      Supplier<Optional<PeerBroadcast.Observations>> observations,
+      ForwardedRequestHandler forwardedHandler,
+      EncryptionKeyHolder keyHolder) {
+    private static final JsonCodec<ApiError> ERROR_CODEC = JsonCodec.of(ApiError.class);
+
+    /** Also responds to malformed requests, so that the sender does not have to wait. */
+    byte[] handle(byte[] message) {
+      return PeerEnvelope.decode(message)
+          .map(this::handle)
+          .orElseGet(() -> encode(error(400, "the request is truncated")));
+    }
+
+    private byte[] handle(PeerEnvelope message) {
+      try {
+        return switch (PeerRequest.CODEC.read(message.header())) {
+          case PeerRequest.GetState getState -> encodeState();
+          case PeerRequest.AddEvents(var events) -> {
+            eventLog.addAll(events);
+            yield encode(ServerResponse.noContent());
+          }
+          case PeerRequest.GetKeys keys -> encodeKeys();
+          case PeerRequest.Forward forwarded ->
+              encode(limitSize(handleForwarded(forwarded, message.body())));
+        };
+      } catch (DecodeException e) {
+        return encode(error(400, "cannot decode the request: " + e.getMessage()));
+      }
+    }
+
+    private byte[] encodeKeys() {
+      EncryptionKeyring.Keys keys = new EncryptionKeyring.Keys(keyHolder.keys());
+      return new PeerEnvelope(EncryptionKeyring.CODEC.write(keys), new byte[0]).encode();
+    }
+
+    private byte[] encodeState() {
+      PeerState state = new PeerState(observations.get());
+      return new PeerEnvelope(PeerState.CODEC.write(state), new byte[0]).encode();
+    }
+
+    /**
+     * The peer is anonymous here, because the sender's certificate identifies the forwarding
+     * manager and not the client.
+     */
+    private ServerResponse handleForwarded(PeerRequest.Forward forwarded, byte[] body) {
+      ServerRequest request =
+          new ServerRequest(
+              forwarded.method(),
+              forwarded.path(),
+              forwarded.query(),
+              body,
+              new RemotePeer.Anonymous());
+      try {
+        return forwardedHandler.handle(request, forwarded.caller());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return error(503, "the manager is shutting down");
+      }
+    }
+
+    private static ServerResponse limitSize(ServerResponse response) {
+      return response.body().length < PeerGroup.MAX_MESSAGE_BYTES / 2
+          ? response
+          : error(
+              503, "the response is too large to forward (" + response.body().length + " bytes)");
+    }
+
+    private static ServerResponse error(int status, String message) {
+      return ServerResponse.json(
+          status,
+          ERROR_CODEC.write(
+              ApiError.of(
+                  ErrorCode.ofStatus(status), message, "run the command on the leader node")));
+    }
+
+    private static byte[] encode(ServerResponse response) {
+      var header = new ForwardedResponse(response.status(), response.type(), response.cookie());
+      return new PeerEnvelope(ForwardedResponse.CODEC.write(header), response.body()).encode();
+    }
+  }
+
+  /**
+   * Fetches the observations of each new peer, retrying until it succeeds. The new peer does the
+   * same.
+   */
+  private static final class PeerStateSync {
+    private final ObservationCache observations;
+    private final Consumer<String> log;
+    private final Map<NodeName, PeerBackoff> pendingPeers = new ConcurrentSkipListMap<>();
+
+    PeerStateSync(ObservationCache observations, Consumer<String> log) {
+      this.observations = observations;
+      this.log = log;
+    }
+
+    /** Schedules a fetch from the peer. Never blocks. */
+    void addPeer(NodeName peer) {
+      pendingPeers.put(peer, PeerBackoff.NONE);
+    }
+
+    /**
+     * Must be called periodically. Never blocks.
+     *
+     * @param peers the connected peers; no others are contacted
+     */
+    void reconcile(List<PeerClient> peers) {
+      for (PeerClient client : peers) {
+        Optional<PeerBackoff> due =
+            Optional.ofNullable(pendingPeers.get(client.peer()))
+                .filter(retry -> retry.isDue(System.nanoTime()));
+        if (due.isPresent()) {
+          pendingPeers.remove(client.peer());
+          Thread.startVirtualThread(() -> fetch(client, due.get()));
+        }
+      }
+    }
+
+    private void fetch(PeerClient client, PeerBackoff retry) {
+      try {
+        PeerState state = client.fetchState();
+        state.observations().ifPresent(update -> observations.apply(client.peer(), update));
+      } catch (IOException e) {
+        String reason = String.valueOf(e.getMessage());
+        if (!reason.equals(retry.failure())) {
+          logFailure(client, reason);
+        }
+        pendingPeers.putIfAbsent(client.peer(), retry.afterFailure(System.nanoTime(), reason));
+      } catch (DecodeException e) {
+        logFailure(client, String.valueOf(e.getMessage()));
+      }
+    }
+
+    private void logFailure(PeerClient client, String reason) {
+      log.accept("cannot fetch the observations from " + client.peer() + ": " + reason);
+    }
+  }
+
+  /** The last failure and the time of the next attempt. */
+  private record PeerBackoff(long dueAt, Duration delay, String failure) {
+    static final PeerBackoff NONE = new PeerBackoff(0, Duration.ofMillis(500), "");
+
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
+    boolean isDue(long now) {
+      return failure.isEmpty() || now - dueAt >= 0;
+    }
+
+    /** Doubles the delay, up to a minute. */
+    PeerBackoff afterFailure(long now, String reason) {
+      Duration doubled = delay.multipliedBy(2);
+      Duration next = doubled.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : doubled;
+      return new PeerBackoff(now + next.toNanos(), next, reason);
+    }
   }
 }

@@ -2,27 +2,62 @@ package org.personalcontainers.manager.cluster.recovery;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.RecoveryDiagnosis;
+import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.StorageHealth;
+import org.personalcontainers.core.health.StorageRecoveryAssessment;
+import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.plan.SurvivingBricks;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.manager.cluster.join.AdmissionRevocation;
 import org.personalcontainers.manager.cluster.join.ClusterCaRecords;
+import org.personalcontainers.manager.cluster.membership.FormerManagers;
+import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.agents.NodeSurvey;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.Attribution;
+import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.manager.control.state.LocalStore;
+import org.personalcontainers.manager.monitoring.health.OpenFindingsRecord;
+import org.personalcontainers.manager.store.DocumentSet;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.manager.store.history.LineDiff;
+import org.personalcontainers.manager.store.history.NodeYamlEditor;
+import org.personalcontainers.manager.store.history.SpecHistory;
+import org.personalcontainers.manager.workload.stack.VolumePins;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Diagnoses the cluster from this manager, and replaces its store after a confirmation. */
@@ -193,6 +228,230 @@ public final class ClusterRecovery {
           "cannot recover on %s: the cluster CA is missing from its data, or cannot be decrypted"
               .formatted(self),
           "restore /var/lib/personal-containers/manager/vault.json from a backup and restart the manager, or stop this manager and run the command on another one");
+    }
+  }
+
+  /** Lists what a recovery loses, so that the operator sees it before confirming. */
+  record RecoveryLosses(
+      LocalStore.Copy copy, ClusterState state, RecoveryCheck check, SortedSet<NodeName> lost) {
+    List<StorageRecoveryAssessment> volumes() {
+      SortedMap<NodeName, Observation> observations = new TreeMap<>();
+      Map<NodeName, StorageHealth> health = new TreeMap<>();
+      check
+          .nodes()
+          .forEach(
+              (node, survey) -> {
+                observations.put(node, survey.observation());
+                survey
+                    .health()
+                    .flatMap(known -> known.storage().flatMap(Fact::ifKnown))
+                    .ifPresent(storage -> health.put(node, storage));
+              });
+      return StorageRecoveryAssessment.of(
+          state.planningInput(observations),
+          lost,
+          OpenFindingsRecord.load(copy.documents().all()),
+          health);
+    }
+
+    /** A block volume is not lost with its node, but only with all copies of the block store. */
+    private List<String> blockVolumeWarnings() {
+      boolean noCopy =
+          volumes().stream()
+              .filter(volume -> volume.volume().equals(BlockVolumeName.STORE))
+              .map(StorageRecoveryAssessment::outcome)
+              .anyMatch(
+                  Set.of(SurvivingBricks.Outcome.NO_COPY, SurvivingBricks.Outcome.ARBITER_ONLY)
+                      ::contains);
+      List<String> warnings = new ArrayList<>();
+      for (var entry : state.ledger().blocks().volumes().entrySet()) {
+        var name = entry.getKey();
+        var volume = entry.getValue();
+        String prefix = "stack %s: block volume %s ".formatted(volume.stack(), name);
+        if (noCopy) {
+          warnings.add(prefix + "has no copy left, so its services stay down");
+        } else if (volume.holder().filter(lost::contains).isPresent()) {
+          warnings.add(
+              prefix
+                  + "moves from %s to a remaining node, with the data that volume \"%s\" has there"
+                      .formatted(volume.node(), BlockVolumeName.STORE));
+        }
+      }
+      return warnings;
+    }
+
+    List<String> warnings(RecoveryDiagnosis.Situation situation) {
+      List<String> warnings = new ArrayList<>();
+      if (situation == RecoveryDiagnosis.Situation.OUTDATED_STATE) {
+        return warnings;
+      }
+      List<NodeName> unknown =
+          check.managers().stream()
+              .filter(node -> !node.equals(check.self()))
+              .filter(
+                  node ->
+                      Optional.ofNullable(check.nodes().get(node))
+                          .flatMap(NodeSurvey::manager)
+                          .isEmpty())
+              .toList();
+      warnings.add(
+          unknown.isEmpty()
+              ? "changes from the last seconds before the failure may be missing from the export"
+              : "changes to stacks, secrets and users that reached only %s are lost, including the removal of a user"
+                  .formatted(NameListFormatter.format(unknown)));
+      for (var name : copy.unreadable()) {
+        warnings.add(
+            "the stored document \"%s\" is missing or corrupt, and is lost".formatted(name));
+      }
+      for (var entry : state.ledger().volumes().entrySet()) {
+        var name = entry.getKey();
+        var volume = entry.getValue();
+        if (volume instanceof VolumeRecord.Local local) {
+          local.created().keySet().stream()
+              .filter(lost::contains)
+              .forEach(
+                  node ->
+                      warnings.add(
+                          "volume \"%s\" is not replicated; its files on %s are lost"
+                              .formatted(name, node)));
+        }
+      }
+      for (VolumePins.Pin pin : new VolumePins(copy.documents().all()).all()) {
+        if (lost.contains(pin.node())) {
+          warnings.add(
+              "stack %s: volume %s exists only on %s; its service stays down, and starts with an empty volume at the next deployment"
+                  .formatted(pin.stack(), pin.volume(), pin.node()));
+        }
+      }
+      warnings.addAll(blockVolumeWarnings());
+      if (!lost.isEmpty()) {
+        for (var operation : state.ledger().operations().running()) {
+          warnings.add(
+              "operation %s (%s) is still running, and will fail"
+                  .formatted(operation.id(), operation.task().description()));
+        }
+      }
+      return warnings;
+    }
+  }
+
+  /**
+   * The content of the store after a recovery.
+   *
+   * @param before the documents that the cluster continues from
+   * @param self the node that becomes the only Raft member
+   * @param epoch higher than every epoch that is known
+   */
+  record RecoveredState(
+      DocumentSet before,
+      NodeName self,
+      SortedSet<NodeName> lost,
+      long epoch,
+      Attribution attribution) {
+    static ClusterState stateOf(DocumentSet documents) {
+      return ClusterStateDocument.read(stateDocument(documents));
+    }
+
+    private static StoredDocument stateDocument(DocumentSet documents) {
+      return Objects.requireNonNull(documents.all().get(ClusterStateDocument.NAME));
+    }
+
+    String specDiff() {
+      return lost.isEmpty() ? "" : LineDiff.of(history().yaml(stateOf(before)), yaml());
+    }
+
+    private SpecHistory history() {
+      return new SpecHistory(before.all());
+    }
+
+    private String yaml() {
+      ClusterState old = stateOf(before);
+      return NodeYamlEditor.remove(history().yaml(old), reducedSpec(old.spec(), lost), lost);
+    }
+
+    ClusterState state() {
+      ClusterState old = stateOf(before);
+      var next = new ClusterState(epoch, old.spec(), old.ledger(), Optional.empty(), old.desired());
+      if (lost.isEmpty()) {
+        return next;
+      }
+      next = next.withSpec(SpecUpdater.parseSpec(yaml()));
+      for (NodeName node : lost) {
+        next = next.withoutNode(node);
+      }
+      return next.with(next.ledger().with(operations(next)));
+    }
+
+    /** The other operations were planned for nodes and bricks that no longer exist. */
+    private Operations operations(ClusterState next) {
+      long revision = next.ledger().revision();
+      Operations operations = next.ledger().operations();
+      for (Operation running : operations.running()) {
+        operations =
+            operations.with(
+                running.finished(
+                    Operation.State.FAILED,
+                    Optional.of("the cluster was recovered while it was running"),
+                    revision));
+      }
+      List<NodeName> survivors =
+          Stream.concat(Stream.of(self), next.spec().nodes().keySet().stream()).distinct().toList();
+      return operations
+          .withStarted(
+              new OperationTask.RecoverCluster(survivors, lost), attribution.by(), revision)
+          .stamped(attribution.at());
+    }
+
+    /** Returns all documents of the new store, which replaces a Raft group with these members. */
+    DocumentSet documents(Set<MemberId> formerMembers) {
+      long index =
+          before.all().values().stream().mapToLong(StoredDocument::revision).max().orElseThrow()
+              + 1;
+      ClusterState next = state();
+      List<DocumentWrite> writes = new ArrayList<>();
+      writes.add(ClusterStateDocument.write(next, stateDocument(before).revision()));
+      if (!lost.isEmpty()) {
+        RevisionList.Entry entry =
+            new RevisionList.Entry(
+                next.ledger().revision(),
+                attribution.at(),
+                attribution.by(),
+                "recover without " + NameListFormatter.format(lost));
+        writes.addAll(history().writes(stateOf(before), entry, yaml()));
+      }
+      DocumentSet result = before.overwrite(index, writes);
+      for (NodeName node : lost) {
+        result = result.overwrite(index, AdmissionRevocation.writes(result.all(), node));
+      }
+      return FormerManagers.dismiss(result, formerMembers, self, index);
+    }
+
+    /**
+     * Derives a valid spec for the nodes that remain. A list that names a lost node falls back to
+     * its default. The storage driver is kept.
+     */
+    private static ClusterSpec reducedSpec(ClusterSpec spec, Set<NodeName> lost) {
+      ClusterSpec reduced = spec.withoutNodes(lost);
+      TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
+      volumes.replaceAll((_, volume) -> without(volume, lost, reduced.nodes().size()));
+      return reduced.toBuilder()
+          .storage(spec.storage().with(spec.storage().driver(), volumes))
+          .build();
+    }
+
+    private static VolumeSpec without(VolumeSpec volume, Set<NodeName> lost, int remaining) {
+      int bricks = volume.replicas() + (volume.arbiter().isPresent() ? 1 : 0);
+      if (bricks <= remaining
+          && Collections.disjoint(volume.nodes(), lost)
+          && volume.arbiter().filter(lost::contains).isEmpty()) {
+        return volume;
+      }
+      int highestOdd = remaining % 2 == 1 ? remaining : remaining - 1;
+      return volume.toBuilder()
+          .replicas(Math.min(bricks, highestOdd))
+          .arbiter(Optional.empty())
+          .nodes(List.of())
+          .build();
     }
   }
 }

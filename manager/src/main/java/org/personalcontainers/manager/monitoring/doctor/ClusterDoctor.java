@@ -3,6 +3,9 @@ package org.personalcontainers.manager.monitoring.doctor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -16,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.cert.CertificateDomain;
@@ -48,6 +53,7 @@ import org.personalcontainers.manager.workload.certificates.RequiredCertificates
 import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.personalcontainers.transport.http.HttpProbe;
 
 /** Runs the diagnostics from this manager's copy of the state, so it needs no quorum. */
 public record ClusterDoctor(ApiContext context) {
@@ -227,5 +233,83 @@ public record ClusterDoctor(ApiContext context) {
             value -> (value instanceof VariableValue.Secret ? secrets : plain).add(value.reveal()));
     plain.stream().filter(value -> value.length() >= MIN_PLAIN_LENGTH).forEach(secrets::add);
     return new SecretRedactor(secrets);
+  }
+
+  /**
+   * Probes the ingress and the DNS records of its domains. The methods block.
+   *
+   * @param resolver returns the addresses of a name, or none
+   */
+  record IngressDiagnostics(
+      int httpPort, int httpsPort, Function<String, List<InetAddress>> resolver) {
+    static final IngressDiagnostics SYSTEM =
+        new IngressDiagnostics(80, 443, IngressDiagnostics::resolve);
+
+    private static List<InetAddress> resolve(String name) {
+      try {
+        return List.of(InetAddress.getAllByName(name));
+      } catch (UnknownHostException e) {
+        return List.of();
+      }
+    }
+
+    /** Probes HTTPS only if there is a domain, because the ingress may have no certificate. */
+    DiagnosticResult checkNode(NodeSpec node, Optional<String> domain) {
+      DiagnosticCheck check = DiagnosticCheck.on(node.name(), "ingress");
+      InetAddress address = InetAddress.ofLiteral(node.address().value());
+      String remedy =
+          "Check the node's firewall, and the tasks of the ingress stack: pcctl stack ls";
+      if (!respondsToHttp(address)) {
+        return check.failed("The ingress does not respond on port " + httpPort + ".", remedy);
+      }
+      if (domain.isEmpty()) {
+        return check.passed("The ingress responds to HTTP.");
+      }
+      return new HttpProbe(new InetSocketAddress(address, httpsPort), domain.get(), "/")
+              .probe()
+              .isPresent()
+          ? check.passed("The ingress responds to HTTP and HTTPS.")
+          : check.failed("The ingress does not respond on port " + httpsPort + ".", remedy);
+    }
+
+    private boolean respondsToHttp(InetAddress address) {
+      return HttpProbe.respondsToHttp(new InetSocketAddress(address, httpPort));
+    }
+
+    /**
+     * A problem is only a warning, because clients can use other name servers and routes than this
+     * node.
+     *
+     * @param internal whether the domain is only on the internal entry point
+     */
+    DiagnosticResult checkDomain(String domain, boolean internal, List<NodeSpec> ingressNodes) {
+      DiagnosticCheck check = DiagnosticCheck.ofCluster("domain");
+      List<InetAddress> addresses = resolver.apply(domain);
+      if (addresses.isEmpty()) {
+        return check.warning(
+            domain + " does not resolve.",
+            "Create a DNS record with the address of "
+                + (internal
+                    ? "the internal entry point."
+                    : "an ingress node, or of the router that forwards to it."));
+      }
+      List<InetAddress> others = new ArrayList<>(addresses);
+      ingressNodes.forEach(node -> others.remove(InetAddress.ofLiteral(node.address().value())));
+      String resolves =
+          domain
+              + " resolves to "
+              + addresses.stream()
+                  .map(InetAddress::getHostAddress)
+                  .collect(Collectors.joining(", "));
+      if (internal || others.isEmpty()) {
+        return check.passed(resolves + ".");
+      }
+      return others.stream().limit(2).anyMatch(this::respondsToHttp)
+          ? check.passed(resolves + ", which is not a node's address but responds to HTTP.")
+          : check.warning(
+              resolves
+                  + ", which is not the address of an ingress node and does not respond to HTTP.",
+              "Correct the DNS record, or forward ports 80 and 443 in the router. Some routers forward only requests from outside, so also test from another network.");
+    }
   }
 }

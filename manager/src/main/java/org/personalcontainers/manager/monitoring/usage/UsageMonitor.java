@@ -1,9 +1,11 @@
 package org.personalcontainers.manager.monitoring.usage;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -246,5 +248,219 @@ public final class UsageMonitor {
         source,
         new UsageMeter(node.name(), source, window, MAX_CURRENT_WINDOW),
         new UsageMeter(node.name(), source, window, UsageSeries.STEP));
+  }
+
+  /** The average usage of one node or service in each step. 24 hours take 1.2 KB per quantity. */
+  private static final class UsageSeries {
+    static final Duration STEP = Duration.ofMinutes(5);
+    private static final int STEPS = (int) Duration.ofHours(24).dividedBy(STEP);
+
+    static final Duration RECENT_STEP = Duration.ofMinutes(1);
+    private static final int RECENT_STEPS = 60;
+    private static final int CPU = 0;
+    private static final int MEMORY = 1;
+    private static final int DISK = 2;
+    private static final int TEMPERATURE = 3;
+
+    /** One ring buffer for each quantity. NaN marks a missing value. */
+    private final float[][] averages;
+
+    /** The number of values of each quantity in the newest step. */
+    private final int[] counts;
+
+    private final long stepSeconds;
+    private final int steps;
+    private long newestStep;
+
+    private UsageSeries(int quantities, Duration step, int steps) {
+      this.stepSeconds = step.toSeconds();
+      this.steps = steps;
+      this.averages = new float[quantities][steps];
+      this.counts = new int[quantities];
+      Arrays.stream(averages).forEach(ring -> Arrays.fill(ring, Float.NaN));
+    }
+
+    static UsageSeries forNode() {
+      return new UsageSeries(TEMPERATURE + 1, STEP, STEPS);
+    }
+
+    static UsageSeries forLastHour() {
+      return new UsageSeries(TEMPERATURE + 1, RECENT_STEP, RECENT_STEPS);
+    }
+
+    static UsageSeries forService() {
+      return new UsageSeries(MEMORY + 1, STEP, STEPS);
+    }
+
+    void add(Instant time, ClusterUsage.Machine machine) {
+      advanceTo(step(time));
+      add(CPU, machine.cpuMillicores());
+      add(MEMORY, machine.memoryUsedBytes());
+      add(DISK, machine.diskUsedBytes());
+      machine.temperatureCelsius().ifPresent(celsius -> add(TEMPERATURE, celsius.longValue()));
+    }
+
+    void add(Instant time, ClusterUsage.Service service) {
+      advanceTo(step(time));
+      add(CPU, service.cpuMillicores());
+      add(MEMORY, service.memoryUsedBytes());
+    }
+
+    private void add(int quantity, long value) {
+      int count = ++counts[quantity];
+      float average = count == 1 ? 0 : averages[quantity][index(newestStep)];
+      averages[quantity][index(newestStep)] = average + ((float) value - average) / count;
+    }
+
+    /** Clears the steps in between. If the clock was set back, those are the ones in the future. */
+    private void advanceTo(long step) {
+      long first = Math.min(step, newestStep) + 1;
+      for (long i = 0; i < Math.min(Math.abs(step - newestStep), steps); i++) {
+        for (float[] ring : averages) {
+          ring[index(first + i)] = Float.NaN;
+        }
+        Arrays.fill(counts, 0);
+      }
+      newestStep = step;
+    }
+
+    boolean isExpired(Instant now) {
+      return Math.abs(step(now) - newestStep) >= steps;
+    }
+
+    List<ClusterUsage.Point> points(Instant now) {
+      List<ClusterUsage.Point> points = new ArrayList<>();
+      for (long step = Math.max(step(now), newestStep) - steps + 1; step <= newestStep; step++) {
+        Optional<Long> cpu = value(CPU, step);
+        if (cpu.isPresent()) {
+          points.add(
+              new ClusterUsage.Point(
+                  Instant.ofEpochSecond(step * stepSeconds),
+                  cpu.get(),
+                  value(MEMORY, step).orElseThrow(),
+                  value(DISK, step),
+                  value(TEMPERATURE, step).map(Long::intValue)));
+        }
+      }
+      return points;
+    }
+
+    private Optional<Long> value(int quantity, long step) {
+      double value = quantity < averages.length ? averages[quantity][index(step)] : Double.NaN;
+      return Double.isNaN(value) ? Optional.empty() : Optional.of(Math.round(value));
+    }
+
+    private long step(Instant time) {
+      return time.getEpochSecond() / stepSeconds;
+    }
+
+    private int index(long step) {
+      return Math.floorMod(step, steps);
+    }
+  }
+
+  /** Measures the usage of one node since the previous measurement. Thread-safe. */
+  private static final class UsageMeter {
+    private static final int MAX_ERROR_LENGTH = 300;
+
+    private final NodeName node;
+    private final AgentSource<UsageCounters> source;
+    private final Duration minWindow;
+    private final Duration maxWindow;
+    private Optional<UsageCounters> previous = Optional.empty();
+    private Optional<Measurement> last = Optional.empty();
+    private long lastNanos;
+
+    /**
+     * The usage of a node.
+     *
+     * @param containers one entry for each container
+     */
+    record Measurement(ClusterUsage.Node node, List<ClusterUsage.Service> containers) {}
+
+    /**
+     * Creates a meter.
+     *
+     * @param minWindow the shortest time to measure over; the result is reused for as long
+     * @param maxWindow after a longer pause, the meter starts again and blocks for minWindow
+     */
+    UsageMeter(
+        NodeName node, AgentSource<UsageCounters> source, Duration minWindow, Duration maxWindow) {
+      this.node = node;
+      this.source = source;
+      this.minWindow = minWindow;
+      this.maxWindow = maxWindow;
+    }
+
+    synchronized Measurement measure() throws InterruptedException {
+      long age = System.nanoTime() - lastNanos;
+      if (last.isPresent() && age < minWindow.toNanos()) {
+        return last.get();
+      }
+      Optional<UsageCounters> baseline = previous.filter(_ -> age < maxWindow.toNanos());
+      previous = Optional.empty();
+      Measurement measurement;
+      try {
+        measurement = measureSince(baseline);
+      } catch (IOException e) {
+        String message = String.valueOf(e.getMessage());
+        String error = message.substring(0, Math.min(message.length(), MAX_ERROR_LENGTH));
+        measurement =
+            new Measurement(
+                new ClusterUsage.Node(node, Optional.empty(), Optional.of(error)), List.of());
+      }
+      last = Optional.of(measurement);
+      lastNanos = System.nanoTime();
+      return measurement;
+    }
+
+    /** A baseline from before a reboot is discarded. */
+    private Measurement measureSince(Optional<UsageCounters> baseline)
+        throws IOException, InterruptedException {
+      UsageCounters end = source.read();
+      UsageCounters start;
+      if (baseline.isPresent() && baseline.get().uptimeMillis() < end.uptimeMillis()) {
+        start = baseline.get();
+      } else {
+        start = end;
+        Thread.sleep(minWindow);
+        end = source.read();
+      }
+      previous = Optional.of(end);
+      return new Measurement(
+          new ClusterUsage.Node(node, Optional.of(machine(start, end)), Optional.empty()),
+          containers(start, end));
+    }
+
+    private static ClusterUsage.Machine machine(UsageCounters start, UsageCounters end) {
+      long total = Math.max(1, end.totalTicks() - start.totalTicks());
+      long busy = Math.clamp(end.busyTicks() - start.busyTicks(), 0, total);
+      return new ClusterUsage.Machine(
+          end.cpus(),
+          busy * end.cpus() * 1000 / total,
+          end.memoryUsedBytes(),
+          end.memoryTotalBytes(),
+          end.diskUsedBytes(),
+          end.diskTotalBytes(),
+          end.temperatureCelsius());
+    }
+
+    /** A container has no CPU usage in the first measurement that includes it. */
+    private List<ClusterUsage.Service> containers(UsageCounters start, UsageCounters end) {
+      Map<String, Long> startMicros = new HashMap<>();
+      start
+          .containers()
+          .forEach(container -> startMicros.put(container.id(), container.cpuMicros()));
+      long millis = Math.max(1, end.uptimeMillis() - start.uptimeMillis());
+      return end.containers().stream()
+          .map(
+              container -> {
+                long micros = container.cpuMicros();
+                long used = Math.max(0, micros - startMicros.getOrDefault(container.id(), micros));
+                return new ClusterUsage.Service(
+                    container.service(), 1, used / millis, container.memoryBytes(), List.of(node));
+              })
+          .toList();
+    }
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.workload.check;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -10,6 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -150,6 +153,95 @@ public record TraefikNameCheck(
     Matcher matcher = LABEL.matcher(label);
     if (matcher.matches()) {
       names.computeIfAbsent(matcher.group(1), _ -> new TreeSet<>()).add(label + "=" + text);
+    }
+  }
+
+  /**
+   * Rejects a routing rule that another stack uses. With identical rules, Traefik silently routes
+   * requests to either stack.
+   *
+   * @param others all other stacks whose desired state is running
+   */
+  private record TraefikRuleCheck(SortedMap<StackName, RenderedStack> others) {
+    private static final Pattern RULE =
+        Pattern.compile("(traefik\\.http\\.routers\\.[^.]+)\\.rule");
+
+    /**
+     * A Traefik router.
+     *
+     * @param priority among routers with the same rule, the higher priority always wins
+     * @param entryPoints empty means all entry points
+     */
+    private record Router(String rule, String priority, Set<String> entryPoints) {
+      static Router of(String name, SortedMap<String, String> labels) {
+        String entryPoints = labels.getOrDefault(name + ".entrypoints", "");
+        return new Router(
+            labels.getOrDefault(name + ".rule", ""),
+            labels.getOrDefault(name + ".priority", ""),
+            Stream.of(entryPoints.split(",", -1))
+                .map(String::strip)
+                .filter(entryPoint -> !entryPoint.isEmpty())
+                .collect(Collectors.toSet()));
+      }
+
+      boolean conflictsWith(Router other) {
+        return rule.equals(other.rule)
+            && priority.equals(other.priority)
+            && (entryPoints.isEmpty()
+                || other.entryPoints.isEmpty()
+                || !Collections.disjoint(entryPoints, other.entryPoints));
+      }
+    }
+
+    /**
+     * Throws if another stack has the same rule.
+     *
+     * @param ownRevisions the stack's running revisions; rules that they already use are allowed
+     */
+    void check(RenderedStack stack, List<StackRevision> ownRevisions) {
+      for (Router router : routers(stack)) {
+        if (ownRevisions.stream().noneMatch(revision -> conflicts(revision.stack(), router))) {
+          checkUnused(router);
+        }
+      }
+    }
+
+    private void checkUnused(Router router) {
+      others.forEach(
+          (other, rendered) -> {
+            if (conflicts(rendered, router)) {
+              throw conflictError(other, router);
+            }
+          });
+    }
+
+    private static ApiException conflictError(StackName other, Router router) {
+      return ApiException.invalidStack(
+          List.of("rule " + router.rule() + " is already used by stack \"" + other + "\""),
+          "Traefik would route requests to either stack; use another domain (--domain for an app), or"
+              + " remove the other stack first: pcctl stack rm "
+              + other);
+    }
+
+    /** A text search for the rule's tokens avoids parsing most stacks. */
+    private static boolean conflicts(RenderedStack existing, Router router) {
+      return Stream.of(router.rule().split("[^\\w.-]+", -1)).allMatch(existing.compose()::contains)
+          && routers(existing).stream().anyMatch(router::conflictsWith);
+    }
+
+    private static List<Router> routers(RenderedStack stack) {
+      return ComposeYaml.services(stack)
+          .flatMap(service -> routers(service.metadata().deployLabels()))
+          .toList();
+    }
+
+    private static Stream<Router> routers(SortedMap<String, String> labels) {
+      return "true".equalsIgnoreCase(labels.getOrDefault("traefik.enable", ""))
+          ? labels.keySet().stream()
+              .map(RULE::matcher)
+              .filter(Matcher::matches)
+              .map(label -> Router.of(label.group(1), labels))
+          : Stream.empty();
     }
   }
 }

@@ -35,6 +35,7 @@ import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
+import org.personalcontainers.manager.workload.stack.StackStateLookup.DeployingStacks;
 
 /**
  * Builds the API representation of the stacks.

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.compose.ContentHash;
@@ -19,9 +20,14 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.ledger.SwarmRecord;
+import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 
@@ -221,5 +227,39 @@ public record StackStateLookup(ApiContext context, StackName name) {
     return currentServices().keySet().stream()
         .map(service -> new DeployStackResult.Service(service, kind))
         .toList();
+  }
+
+  /**
+   * Finds the stacks that a step may be deploying right now. If such a stack is stopped or removed,
+   * it still starts briefly, so its absence from the observations does not mean that it is gone.
+   */
+  static final class DeployingStacks {
+    private DeployingStacks() {}
+
+    /**
+     * Returns the stacks with a running or planned deploy step.
+     *
+     * @param plan the steps dispatched after the observation
+     */
+    static Set<StackName> of(PlanningInput input, Plan plan) {
+      Set<StackName> stacks = new TreeSet<>();
+      Stream.concat(jobs(input), plan.steps().stream())
+          .forEach(
+              step -> {
+                if (step instanceof SwarmStep.DeployStack deploy) {
+                  stacks.add(deploy.stack());
+                }
+              });
+      return stacks;
+    }
+
+    private static Stream<Step> jobs(PlanningInput input) {
+      return input.observations().values().stream()
+          .flatMap(
+              observation ->
+                  observation instanceof Observation.Reachable(var status, var jobs)
+                      ? jobs.stream().map(AgentJob::step)
+                      : Stream.empty());
+    }
   }
 }

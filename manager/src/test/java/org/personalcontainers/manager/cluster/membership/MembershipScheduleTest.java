@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.membership.RaftMembershipController.MembershipSchedule;
 
 class MembershipScheduleTest {
   private static final Set<NodeName> ONE = Set.of(new NodeName("pi1"));

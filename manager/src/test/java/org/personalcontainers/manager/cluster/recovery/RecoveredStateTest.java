@@ -18,6 +18,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.manager.cluster.join.RevocationList;
+import org.personalcontainers.manager.cluster.recovery.ClusterRecovery.RecoveredState;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.ClusterStateDocument;

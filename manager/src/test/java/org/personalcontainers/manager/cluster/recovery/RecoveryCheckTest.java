@@ -26,6 +26,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.api.ApiFixture;
+import org.personalcontainers.manager.cluster.recovery.ClusterRecovery.RecoveryLosses;
 import org.personalcontainers.manager.control.agents.NodeSurvey;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiException;

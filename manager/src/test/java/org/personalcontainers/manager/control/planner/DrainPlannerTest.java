@@ -20,6 +20,7 @@ import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.manager.control.planner.SwarmNodePlanner.DrainPlanner;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;
 
 class DrainPlannerTest {

@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.manager.control.planner.MacvlanPlanner.IpRangeAllocator;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 
 /** Tests how a macvlan pool is split into ranges. */

@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
+import org.personalcontainers.manager.control.planner.MacvlanNodeEligibility.MacvlanParentCheck;
 import org.personalcontainers.manager.control.preview.MachineFixtures;
 
 /** The machine has the address 192.168.1.11 on end0. */

@@ -17,6 +17,7 @@ import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.manager.monitoring.doctor.ClusterDoctor.IngressDiagnostics;
 
 class IngressDiagnosticsTest {
   private static final NodeSpec PI1 = NodeSpec.of(new NodeName("pi1"), new IpAddress("127.0.0.1"));

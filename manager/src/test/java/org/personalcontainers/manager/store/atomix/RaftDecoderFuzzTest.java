@@ -19,6 +19,7 @@ import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
+import org.personalcontainers.manager.store.atomix.RaftConnection.RaftFrame;
 
 /** Fuzzes the decoders of Raft frames and log entries. */
 class RaftDecoderFuzzTest {

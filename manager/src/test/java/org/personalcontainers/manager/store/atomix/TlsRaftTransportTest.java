@@ -39,6 +39,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.store.atomix.RaftConnection.RaftFrame;
 import org.personalcontainers.transport.acceptor.MutualTlsAcceptor;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterCa;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
+import org.personalcontainers.manager.store.encryption.StoreEncryption.DocumentCipher;
 
 class DocumentCipherTest {
   private static final DocumentName TOKEN = new DocumentName("secret/token");

@@ -26,6 +26,7 @@ import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.manager.store.encryption.StoreEncryption.EncryptionMarker;
 
 /** Tests what is stored, what readers see, and that a leader needs the key. */
 class StoreEncryptionTest {

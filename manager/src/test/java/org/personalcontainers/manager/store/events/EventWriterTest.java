@@ -23,6 +23,7 @@ import org.personalcontainers.manager.store.InMemoryRaftGroup;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.manager.store.events.EventWriter.EventRepository;
 
 class EventWriterTest {
   private static final MemberId PI1 = new MemberId(new NodeName("pi1"), "0123456789abcdef");

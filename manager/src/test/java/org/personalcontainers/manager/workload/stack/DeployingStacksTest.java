@@ -24,6 +24,7 @@ import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.workload.stack.StackStateLookup.DeployingStacks;
 
 /** A stack is stopped or removed while its deploy step is in flight. */
 class DeployingStacksTest {

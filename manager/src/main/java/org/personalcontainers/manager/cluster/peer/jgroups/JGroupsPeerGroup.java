@@ -3,15 +3,23 @@ package org.personalcontainers.manager.cluster.peer.jgroups;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -233,6 +241,162 @@ public final class JGroupsPeerGroup implements PeerGroup {
       return Optional.ofNullable(name).map(bytes -> new NodeName(new String(bytes, UTF_8)));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
+    }
+  }
+
+  /** A bounded set of requests that wait for a response. */
+  static final class PendingPeerRequests {
+    private static final int MAX_PENDING = 256;
+
+    private final AtomicLong lastId = new AtomicLong();
+    private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
+
+    /** A pending request. Only its recipient can respond. */
+    private record Pending(NodeName recipient, CompletableFuture<byte[]> response) {}
+
+    /** Sends a request with the given ID. */
+    @FunctionalInterface
+    interface Sender {
+      void send(long id) throws IOException;
+    }
+
+    byte[] request(NodeName member, Duration timeout, Sender sender) throws IOException {
+      if (pending.size() >= MAX_PENDING) {
+        throw new PeerRequestRejectedException(
+            "too many pending requests to other managers (limit " + MAX_PENDING + ")");
+      }
+      long id = lastId.incrementAndGet();
+      CompletableFuture<byte[]> response = new CompletableFuture<>();
+      pending.put(id, new Pending(member, response));
+      try {
+        sender.send(id);
+        return await(member, response, timeout);
+      } finally {
+        pending.remove(id);
+      }
+    }
+
+    private static byte[] await(
+        NodeName member, CompletableFuture<byte[]> response, Duration timeout) throws IOException {
+      try {
+        return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException e) {
+        throw new IOException(
+            "the manager on " + member + " did not respond within " + timeout.toMillis() + " ms",
+            e);
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof PeerRequestRejectedException rejected) {
+          throw rejected;
+        }
+        throw new IOException("the manager on " + member + " disconnected before it responded", e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("interrupted while waiting for the manager on " + member, e);
+      }
+    }
+
+    void complete(NodeName from, long id, byte[] payload) {
+      Pending request = pending.get(id);
+      if (request != null && request.recipient().equals(from)) {
+        request.response().complete(payload);
+      }
+    }
+
+    void reject(NodeName from, long id) {
+      Pending request = pending.get(id);
+      if (request != null && request.recipient().equals(from)) {
+        request
+            .response()
+            .completeExceptionally(
+                new PeerRequestRejectedException(
+                    "the manager on " + from + " is handling too many requests"));
+      }
+    }
+
+    /** Fails all requests to a member that has left. */
+    void onMemberLeft(NodeName member) {
+      for (var request : pending.values()) {
+        if (request.recipient().equals(member)) {
+          request.response().completeExceptionally(new IOException("the member left the view"));
+        }
+      }
+    }
+  }
+
+  /**
+   * A message in the peer group: a kind, a request ID and a payload. It is never a serialized Java
+   * object, which rules out deserialization attacks.
+   */
+  static final class PeerFrame {
+    private static final int HEADER_BYTES = 1 + Long.BYTES;
+
+    private final Kind kind;
+    private final long id;
+    private final byte[] payload;
+
+    PeerFrame(Kind kind, long id, byte[] payload) {
+      this.kind = kind;
+      this.id = id;
+      this.payload = payload.clone();
+    }
+
+    enum Kind {
+      REQUEST('?'),
+      RESPONSE('!'),
+      /** Sent instead of a response if too many requests are in progress. */
+      REJECTED('-'),
+      BROADCAST('.');
+
+      private final byte code;
+
+      Kind(char code) {
+        this.code = (byte) code;
+      }
+
+      private static Optional<Kind> of(byte code) {
+        for (Kind kind : values()) {
+          if (kind.code == code) {
+            return Optional.of(kind);
+          }
+        }
+        return Optional.empty();
+      }
+    }
+
+    Kind kind() {
+      return kind;
+    }
+
+    long id() {
+      return id;
+    }
+
+    byte[] payload() {
+      return payload.clone();
+    }
+
+    byte[] encode() {
+      return ByteBuffer.allocate(HEADER_BYTES + payload.length)
+          .put(kind.code)
+          .putLong(id)
+          .put(payload)
+          .array();
+    }
+
+    /** Returns empty if the frame is malformed or too large. */
+    static Optional<PeerFrame> decode(byte[] bytes, int offset, int length) {
+      if (length < HEADER_BYTES || length > HEADER_BYTES + PeerGroup.MAX_MESSAGE_BYTES) {
+        return Optional.empty();
+      }
+      ByteBuffer buffer = ByteBuffer.wrap(bytes, offset, length);
+      return Kind.of(buffer.get())
+          .map(kind -> new PeerFrame(kind, buffer.getLong(), remainingBytes(buffer)));
+    }
+
+    private static byte[] remainingBytes(ByteBuffer buffer) {
+      byte[] payload = new byte[buffer.remaining()];
+      buffer.get(payload);
+      return payload;
     }
   }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.cluster.peer.jgroups.JGroupsPeerGroup.PeerFrame;
+import org.personalcontainers.manager.cluster.peer.jgroups.JGroupsPeerGroup.PendingPeerRequests;
 
 class PeerFrameTest {
   private static final NodeName PI2 = new NodeName("pi2");
