@@ -3,9 +3,7 @@ package org.personalcontainers.acme;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.net.MalformedURLException;
 import java.net.URI;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -139,16 +137,12 @@ final class AcmeClient {
 
   private AcmeResponse finalizeOrder(AcmeRequest.FinalizeOrder request)
       throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
-    Order order = login.bindOrder(url(request.order()));
+    Order order = login.bindOrder(request.order().toURL());
     // bindOrder sends no request. The fetch fails if the server has discarded the order.
     order.fetch();
     Optional<AcmeResponse> failure =
         order.getStatus() == Status.PENDING ? solveChallenges(order, request) : Optional.empty();
     return failure.isPresent() ? failure.get() : requestCertificate(order, keyPair(request.key()));
-  }
-
-  private static URL url(URI order) throws MalformedURLException {
-    return order.toURL();
   }
 
   private static Optional<AcmeResponse> solveChallenges(

@@ -132,7 +132,7 @@ record DomainRoutingCheck(DomainName name, DomainResolution resolution) {
   }
 
   private String describe(InetAddress address) {
-    return "%s resolves to %s, where ".formatted(name, text(address));
+    return "%s resolves to %s, where ".formatted(name, address.getHostAddress());
   }
 
   private static Result toResult(List<String> errors, List<String> warnings) {
@@ -169,10 +169,6 @@ record DomainRoutingCheck(DomainName name, DomainResolution resolution) {
   private static boolean isUniqueLocal(InetAddress address) {
     byte[] bytes = address.getAddress();
     return bytes.length == 16 && (bytes[0] & 0xfe) == 0xfc;
-  }
-
-  private static String text(InetAddress address) {
-    return address.getHostAddress();
   }
 
   /**

@@ -223,13 +223,8 @@ public final class Agent implements AutoCloseable {
         (step, payload) ->
             new StepExecutor(node, docker, gluster, host, fixedToken(payload.token()), payload)
                 .execute(step);
-    return new LockingJobScheduler(
-        fenceStore,
-        runner,
-        clock,
-        pauseDetector,
-        EXECUTOR,
-        new ObserveAfterJobListener(recorder, this::wake));
+    var listener = new ObserveAfterJobListener(recorder, this::wake);
+    return new LockingJobScheduler(fenceStore, runner, clock, pauseDetector, EXECUTOR, listener);
   }
 
   private static JoinTokenSource fixedToken(Optional<SwarmJoinTokenMessage> token) {

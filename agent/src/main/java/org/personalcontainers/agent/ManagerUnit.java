@@ -1,5 +1,7 @@
 package org.personalcontainers.agent;
 
+import static org.personalcontainers.core.api.ErrorCode.UNAVAILABLE;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.transport.disk.FileStorage;
@@ -31,7 +32,7 @@ final class ManagerUnit {
   /** The agent's package only recommends the manager's package. */
   private static final ApiError NOT_INSTALLED =
       ApiError.of(
-          ErrorCode.UNAVAILABLE,
+          UNAVAILABLE,
           PACKAGE + " is not installed",
           "install it on the same node as personal-containers-agent");
 
@@ -119,8 +120,6 @@ final class ManagerUnit {
   /** The leader shows the message in a finding, which names the node and has its own remedy. */
   private static ApiError failed(String subcommand, String cause) {
     return ApiError.of(
-        ErrorCode.UNAVAILABLE,
-        "systemd failed to %s %s: %s".formatted(subcommand, PACKAGE, cause),
-        "");
+        UNAVAILABLE, "systemd failed to %s %s: %s".formatted(subcommand, PACKAGE, cause), "");
   }
 }

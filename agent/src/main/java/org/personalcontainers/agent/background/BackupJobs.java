@@ -1,8 +1,9 @@
 package org.personalcontainers.agent.background;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -77,9 +78,7 @@ final class BackupJobs {
   String run(BackupJob job) throws IOException, InterruptedException {
     return switch (job) {
       case BackupJob.SavePart save ->
-          new String(
-              SAVED_PART.write(new PartSaver(context, restic, id, save).save()),
-              StandardCharsets.UTF_8);
+          new String(SAVED_PART.write(new PartSaver(context, restic, id, save).save()), UTF_8);
       case BackupJob.SaveManifest save -> saveManifest(save).value();
       case BackupJob.CheckRestore(var parts, boolean isNew) -> check(parts, isNew);
       case BackupJob.RestorePart restore -> restore(restore);
@@ -93,9 +92,7 @@ final class BackupJobs {
   private BackupId saveManifest(BackupJob.SaveManifest job)
       throws IOException, InterruptedException {
     List<SavedPart> parts =
-        job.parts().stream()
-            .map(json -> SAVED_PART.read(json.getBytes(StandardCharsets.UTF_8)))
-            .toList();
+        job.parts().stream().map(json -> SAVED_PART.read(json.getBytes(UTF_8))).toList();
     BackupManifest.Export export = export(job);
     Path directory = Files.createDirectories(Path.of(JobFiles.secrets(id), "manifest"));
     var manifest = new BackupManifest(job.stack(), job.revision(), job.images(), parts, export);

@@ -17,7 +17,7 @@ import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.DataLocation;
-import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner.Exited;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 
@@ -51,7 +51,7 @@ final class DataJobs {
   /** The exit code is 1 if a running service deletes a file at the same time. */
   long du(String unit, Path directory) throws IOException {
     List<String> argv = List.of("du", "--summarize", unit, directory.toString());
-    if (context.runner().run(Duration.ofDays(1), argv) instanceof CommandRunner.Exited exited
+    if (context.runner().run(Duration.ofDays(1), argv) instanceof Exited exited
         && exited.stdout().contains("\t")) {
       return Long.parseLong(exited.stdout().substring(0, exited.stdout().indexOf('\t')));
     }
@@ -239,8 +239,7 @@ final class DataJobs {
 
   boolean isMounted(HostPath point) {
     List<String> test = List.of("mountpoint", "--quiet", point.value());
-    return context.runner().run(STOP_TIMEOUT, test) instanceof CommandRunner.Exited(int code, _, _)
-        && code == 0;
+    return context.runner().run(STOP_TIMEOUT, test) instanceof Exited(int code, _, _) && code == 0;
   }
 
   private static void requireDirectory(Path path) throws IOException {

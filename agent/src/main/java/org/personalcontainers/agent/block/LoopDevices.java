@@ -1,8 +1,9 @@
 package org.personalcontainers.agent.block;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Collection;
@@ -445,7 +446,7 @@ public final class LoopDevices implements BlockDevices {
   private BlockState state() throws IOException {
     return files
         .read(STATE_FILE)
-        .map(text -> STATE.read(text.getBytes(StandardCharsets.UTF_8)))
+        .map(text -> STATE.read(text.getBytes(UTF_8)))
         .orElse(new BlockState(0, BrickFence.NONE));
   }
 
@@ -454,9 +455,7 @@ public final class LoopDevices implements BlockDevices {
   }
 
   private Optional<LoopRecord> record(BlockVolumeName volume) throws IOException {
-    return files
-        .read(RECORDS + volume)
-        .map(text -> RECORD.read(text.getBytes(StandardCharsets.UTF_8)));
+    return files.read(RECORDS + volume).map(text -> RECORD.read(text.getBytes(UTF_8)));
   }
 
   private Optional<String> storeDevice() throws IOException {

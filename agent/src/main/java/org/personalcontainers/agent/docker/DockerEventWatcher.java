@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.docker;
 
+import static com.github.dockerjava.api.model.EventType.CONTAINER;
+
 import com.github.dockerjava.api.model.Event;
 import com.github.dockerjava.api.model.EventActor;
 import com.github.dockerjava.api.model.EventType;
@@ -25,12 +27,7 @@ public final class DockerEventWatcher {
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(15);
 
   private static final List<EventType> TYPES =
-      List.of(
-          EventType.NODE,
-          EventType.NETWORK,
-          EventType.SERVICE,
-          EventType.DAEMON,
-          EventType.CONTAINER);
+      List.of(EventType.NODE, EventType.NETWORK, EventType.SERVICE, EventType.DAEMON, CONTAINER);
 
   /** Excludes the exec events of containers, because health checks produce them constantly. */
   private static final List<String> ACTIONS =
@@ -117,7 +114,7 @@ public final class DockerEventWatcher {
 
     @Override
     public void onNext(Event event) {
-      if (event.getType() != EventType.CONTAINER) {
+      if (event.getType() != CONTAINER) {
         wake.run();
       } else if ("health_status: unhealthy".equals(event.getAction())) {
         Optional.ofNullable(event.getActor())

@@ -19,6 +19,7 @@ import org.personalcontainers.core.doctor.HostChecks;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner.Exited;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -120,8 +121,7 @@ public final class DiagnosticsEndpoint {
   /** Uses getent, because a lookup in the JVM is cached and has no timeout. */
   private DiagnosticResult resolveRegistry() {
     DiagnosticCheck check = DiagnosticCheck.on(node, "dns");
-    return runner.run(DNS_TIMEOUT, List.of("getent", "ahosts", REGISTRY))
-                instanceof CommandRunner.Exited exited
+    return runner.run(DNS_TIMEOUT, List.of("getent", "ahosts", REGISTRY)) instanceof Exited exited
             && exited.exitCode() == 0
         ? check.passed("The name " + REGISTRY + " resolves.")
         : check.warning(
@@ -190,12 +190,11 @@ public final class DiagnosticsEndpoint {
       String content = UUID.randomUUID().toString();
       return switch (runner.run(
           LIFETIME, List.of("sh", "-c", SCRIPT, "sh", file.toString()), content)) {
-        case CommandRunner.Exited(int code, String out, String _) when code == 0 ->
+        case Exited(int code, String out, String _) when code == 0 ->
             out.equals(content)
                 ? Optional.empty()
                 : Optional.of("the file has other content than was written");
-        case CommandRunner.Exited exited ->
-            Optional.of(exited.stderr().strip().replaceFirst("(?s).*: ", ""));
+        case Exited exited -> Optional.of(exited.stderr().strip().replaceFirst("(?s).*: ", ""));
         case CommandRunner.Failed failed -> Optional.of(failed.reason());
       };
     }

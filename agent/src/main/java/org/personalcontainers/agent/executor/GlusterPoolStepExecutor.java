@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.executor;
 
+import static org.personalcontainers.agent.executor.StepResults.from;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +21,6 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.BrickRootContent;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
@@ -28,6 +29,7 @@ import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.StorageStep.RemoveBricks;
 
 /** Executes steps that are a transaction across the whole Gluster pool. */
 record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem host) {
@@ -91,7 +93,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
           withVolume(replace.volume(), replace.expected(), v -> replace(replace, v, pool));
       case StorageStep.AddBricks add ->
           withVolume(add.volume(), add.expected(), volume -> addBricks(add, volume, pool));
-      case StorageStep.RemoveBricks remove ->
+      case RemoveBricks remove ->
           withVolume(remove.volume(), remove.expected(), v -> removeBricks(remove, v, pool));
       case StorageStep.DetachPeer detach -> detach(detach, pool);
       case StorageStep.HealVolume heal -> withVolume(heal.volume(), heal.expected(), this::heal);
@@ -107,7 +109,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
                 step.peer() + " is already in the Gluster pool as peer " + peer.id());
       }
     }
-    return switch (StepResults.from(gluster.probe(step.peer()))) {
+    return switch (from(gluster.probe(step.peer()))) {
       case StepResult.Done done -> verifyProbedPeer(step);
       case StepResult other -> other;
     };
@@ -166,8 +168,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     if (result instanceof DaemonResult.Done && !hasOptions) {
       result = gluster.set(step.volume(), step.options());
     }
-    return StepResults.from(
-        result instanceof DaemonResult.Done ? gluster.start(step.volume()) : result);
+    return from(result instanceof DaemonResult.Done ? gluster.start(step.volume()) : result);
   }
 
   private boolean consistsOf(
@@ -224,9 +225,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         step.volume(),
         step.bricks(),
         GlusterPoolStepExecutor::isEmpty,
-        () ->
-            StepResults.from(
-                gluster.create(step.volume(), step.bricks(), step.arbiters(), step.options())));
+        () -> from(gluster.create(step.volume(), step.bricks(), step.arbiters(), step.options())));
   }
 
   private StepResult deleteIncomplete(StorageStep.DeleteIncompleteVolume step) {
@@ -248,7 +247,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
             step.volume(),
             List.of(step.emptyBrick()),
             GlusterPoolStepExecutor::isEmpty,
-            () -> StepResults.from(gluster.delete(step.volume())))
+            () -> from(gluster.delete(step.volume())))
         : StepResults.stale(
             "brick %s is on node %s, not on this node"
                 .formatted(step.emptyBrick().path(), step.emptyBrick().node()));
@@ -314,7 +313,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     SortedMap<String, String> actual = volume.options();
     return actual.entrySet().containsAll(step.options().entrySet())
         ? StepResults.done()
-        : StepResults.from(gluster.set(step.volume(), step.options()));
+        : from(gluster.set(step.volume(), step.options()));
   }
 
   private StepResult stopAndDelete(GlusterVolume volume) {
@@ -322,8 +321,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         volume.state() == GlusterVolume.State.STARTED
             ? gluster.stop(volume.name())
             : new DaemonResult.Done();
-    return StepResults.from(
-        stopped instanceof DaemonResult.Done ? gluster.delete(volume.name()) : stopped);
+    return from(stopped instanceof DaemonResult.Done ? gluster.delete(volume.name()) : stopped);
   }
 
   private StepResult start(GlusterVolume volume) {
@@ -331,7 +329,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         volume.state() == GlusterVolume.State.STARTED
             && !volume.hasSelfHealOffline()
             && volume.bricks().stream().noneMatch(brick -> brick.state() == Brick.State.OFFLINE);
-    return running ? StepResults.done() : StepResults.from(gluster.start(volume.name()));
+    return running ? StepResults.done() : from(gluster.start(volume.name()));
   }
 
   private StepResult replace(
@@ -349,7 +347,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     }
     StepAction replaceBrick =
         () ->
-            StepResults.from(
+            from(
                 gluster.replace(
                     step.volume(),
                     hostOf(old.orElseThrow(), pool),
@@ -381,12 +379,11 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         step.bricks(),
         GlusterPoolStepExecutor::isEmpty,
         () ->
-            StepResults.from(
+            from(
                 gluster.addBricks(step.volume(), step.bricks(), step.replicas(), step.arbiters())));
   }
 
-  private StepResult removeBricks(
-      StorageStep.RemoveBricks step, GlusterVolume volume, GlusterPool pool) {
+  private StepResult removeBricks(RemoveBricks step, GlusterVolume volume, GlusterPool pool) {
     List<Brick> remaining = new ArrayList<>(volume.bricks());
     Map<NodeName, String> hosts = new HashMap<>();
     for (BrickLocation location : step.bricks()) {
@@ -405,14 +402,11 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
       return bricksChanged(volume);
     }
 
-    if (step.loss() == StorageStep.RemoveBricks.Loss.NONE
-        && volume.bricks().stream().allMatch(Brick::isOnline)
-        && !volume.pendingHeals().equals(Fact.known(0))) {
+    if (step.loss() == RemoveBricks.Loss.NONE && volume.allBricksOnline() && !volume.isHealed()) {
       return StepResults.retry("files of volume " + step.volume() + " are pending heal");
     }
     return remaining.stream().allMatch(Brick::isOnline)
-        ? StepResults.from(
-            gluster.removeBricks(step.volume(), step.bricks(), step.replicas(), hosts))
+        ? from(gluster.removeBricks(step.volume(), step.bricks(), step.replicas(), hosts))
         : StepResults.stale("a remaining brick of volume " + step.volume() + " is not online");
   }
 
@@ -426,11 +420,11 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
 
   private StepResult detach(StorageStep.DetachPeer step, GlusterPool pool) {
     GlusterPeer peer = pool.peers().get(step.expected());
-    return peer == null ? StepResults.done() : StepResults.from(gluster.detach(peer.hostname()));
+    return peer == null ? StepResults.done() : from(gluster.detach(peer.hostname()));
   }
 
   private StepResult heal(GlusterVolume volume) {
-    boolean healed = volume.replicas() == 1 || volume.pendingHeals().equals(Fact.known(0));
-    return healed ? StepResults.done() : StepResults.from(gluster.heal(volume.name()));
+    boolean healed = volume.replicas() == 1 || volume.isHealed();
+    return healed ? StepResults.done() : from(gluster.heal(volume.name()));
   }
 }

@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.executor;
 
+import static org.personalcontainers.agent.executor.StepResults.done;
+
 import java.util.SortedMap;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.spec.NetworkName;
@@ -33,9 +35,7 @@ record NetworkStepExecutor(DockerDaemon docker) {
     if (existing == null) {
       return StepResults.from(docker.create(network), CONFLICT_REMEDY);
     }
-    return satisfies(existing, network)
-        ? StepResults.done()
-        : conflict(network.name(), describe(existing));
+    return satisfies(existing, network) ? done() : conflict(network.name(), describe(existing));
   }
 
   /** If the spec has no subnet, any subnet that Docker chose is accepted. */
@@ -62,9 +62,7 @@ record NetworkStepExecutor(DockerDaemon docker) {
     if (existing == null) {
       return StepResults.from(docker.createRange(desired), CONFLICT_REMEDY);
     }
-    return existing.equals(desired)
-        ? StepResults.done()
-        : conflict(desired.name(), describe(existing));
+    return existing.equals(desired) ? done() : conflict(desired.name(), describe(existing));
   }
 
   private static StepResult conflict(NetworkName name, String settings) {

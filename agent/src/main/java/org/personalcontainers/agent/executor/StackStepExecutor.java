@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.executor;
 
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +13,7 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
@@ -155,20 +155,8 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
     /** Skips sources with a template, which swarm expands for each task. */
     private static Optional<HostPath> path(ServiceMount mount) {
       return mount instanceof ServiceMount.HostBind(var source, var _) && !source.contains("{{")
-          ? normalize(source)
+          ? VolumeMount.hostPath(source)
           : Optional.empty();
-    }
-
-    /**
-     * Normalizes the path as Docker does: /a//b/ becomes /a/b. Invalid paths are skipped, because
-     * Docker reports them.
-     */
-    private static Optional<HostPath> normalize(String source) {
-      try {
-        return Optional.of(new HostPath(Path.of(source).normalize().toString()));
-      } catch (IllegalArgumentException e) {
-        return Optional.empty();
-      }
     }
   }
 }

@@ -42,7 +42,8 @@ final class StepResults {
       case DaemonResult.Done done -> done();
       case DaemonResult.Busy(String reason) -> retry(reason);
       case DaemonResult.Outdated(String reason) -> stale(reason);
-      case DaemonResult.Indeterminate(String reason) -> unknownOutcome(reason);
+      case DaemonResult.Indeterminate(String reason) ->
+          retry("outcome unknown, will check again: " + reason);
     };
   }
 
@@ -54,9 +55,5 @@ final class StepResults {
     return result instanceof DaemonResult.Rejected(String reason)
         ? new StepResult.Blocked(reason, remedy)
         : from(result);
-  }
-
-  private static StepResult unknownOutcome(String reason) {
-    return retry("outcome unknown, will check again: " + reason);
   }
 }

@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.executor;
 
+import static org.personalcontainers.agent.executor.StepResults.stale;
+
 import java.util.Optional;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.status.SwarmMembership;
@@ -20,7 +22,7 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
   private StepResult init(SwarmStep.InitSwarm step, SwarmMembership membership) {
     return switch (membership) {
       case Inactive inactive -> StepResults.from(docker.init(step.advertise(), step.pool()));
-      case Member member -> StepResults.stale("the node is already in a swarm as " + member.id());
+      case Member member -> stale("the node is already in a swarm as " + member.id());
       case Pending pending -> joinPending(pending);
       case ClockSkew clockSkew -> needsRestart(clockSkew);
       case RolledBack rolledBack -> needsRemoval(rolledBack);
@@ -54,9 +56,7 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
   private static StepResult verifyJoined(SwarmStep.JoinSwarm step, Member member) {
     boolean joined =
         member.role() == step.role() && member.swarm().equals(Optional.of(step.swarm()));
-    return joined
-        ? StepResults.done()
-        : StepResults.stale("the node is already in a swarm as " + member.id());
+    return joined ? StepResults.done() : stale("the node is already in a swarm as " + member.id());
   }
 
   StepResult abandonJoin() {
@@ -68,7 +68,7 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
       case Inactive inactive -> StepResults.done();
       case Pending pending -> StepResults.from(docker.abortJoin());
       case Member member ->
-          StepResults.stale("the join has completed; the node is in the swarm as " + member.id());
+          stale("the join has completed; the node is in the swarm as " + member.id());
       case ClockSkew clockSkew -> needsRestart(clockSkew);
       case RolledBack rolledBack -> needsRemoval(rolledBack);
     };
@@ -84,10 +84,8 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
       case Member member when member.id().equals(step.expected()) ->
           StepResults.from(docker.leave());
       case Member member ->
-          StepResults.stale(
-              "the node has swarm node ID " + member.id() + ", expected " + step.expected());
-      case Pending pending ->
-          StepResults.stale("the node has not joined the swarm yet: " + pending.reason());
+          stale("the node has swarm node ID " + member.id() + ", expected " + step.expected());
+      case Pending pending -> stale("the node has not joined the swarm yet: " + pending.reason());
       case ClockSkew clockSkew -> needsRestart(clockSkew);
       case RolledBack rolledBack -> needsRemoval(rolledBack);
     };

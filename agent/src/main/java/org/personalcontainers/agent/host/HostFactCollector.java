@@ -23,7 +23,7 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.MachineStatus;
+import org.personalcontainers.core.status.MachineStatus.ClockSync;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Collects the facts for the host checks. */
@@ -85,11 +85,7 @@ public final class HostFactCollector {
     return collect(
         output("timedatectl", "show", "--property=NTPSynchronized", "--value")
             .ifKnown()
-            .map(
-                text ->
-                    text.equals("yes")
-                        ? MachineStatus.ClockSync.SYNCHRONIZED
-                        : MachineStatus.ClockSync.UNSYNCHRONIZED),
+            .map(text -> text.equals("yes") ? ClockSync.SYNCHRONIZED : ClockSync.UNSYNCHRONIZED),
         output("glusterfs", "--version")
             .ifKnown()
             .map(text -> text.replaceFirst("(?s)^\\S+ (\\S+).*", "$1")),
@@ -97,7 +93,7 @@ public final class HostFactCollector {
   }
 
   private HostFacts collect(
-      Optional<MachineStatus.ClockSync> clock,
+      Optional<ClockSync> clock,
       Optional<String> glusterVersion,
       Optional<HostFacts.GlusterUsage> glusterUsage) {
     Fact<List<HostFacts.Route>> routes = routes();

@@ -130,7 +130,9 @@ public final class LockingJobScheduler implements JobScheduler {
 
   private void run(RunningJob job) {
     if (isLate(job.request())) {
-      complete(remove(job), startTimedOut());
+      complete(
+          remove(job),
+          retry("the step could not be started within " + START_DEADLINE.toSeconds() + "s"));
     } else {
       StepResult result = runAndReport(job);
       complete(finish(job, result), result);
@@ -143,10 +145,6 @@ public final class LockingJobScheduler implements JobScheduler {
 
   private boolean isLate(JobRequest request) {
     return clock.now().minus(request.arrival()).compareTo(START_DEADLINE) > 0;
-  }
-
-  private static StepResult startTimedOut() {
-    return retry("the step could not be started within " + START_DEADLINE.toSeconds() + "s");
   }
 
   private StepResult runAndReport(RunningJob job) {

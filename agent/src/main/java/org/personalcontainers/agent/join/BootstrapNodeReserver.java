@@ -17,22 +17,11 @@ import org.personalcontainers.transport.join.BootstrapReservationResult;
  * none. If two proposers run concurrently, the one that gets the first common node wins, and the
  * other releases its claims.
  */
-public final class BootstrapNodeReserver {
-  private final KeyFingerprint ownFingerprint;
-  private final MembershipStore membership;
-  private final PendingNodes pendingNodes;
-  private final Duration timeout;
-
-  BootstrapNodeReserver(
-      KeyFingerprint ownFingerprint,
-      MembershipStore membership,
-      PendingNodes pendingNodes,
-      Duration timeout) {
-    this.ownFingerprint = ownFingerprint;
-    this.membership = membership;
-    this.pendingNodes = pendingNodes;
-    this.timeout = timeout;
-  }
+public record BootstrapNodeReserver(
+    KeyFingerprint ownFingerprint,
+    MembershipStore membership,
+    PendingNodes pendingNodes,
+    Duration timeout) {
 
   /**
    * Claims all nodes, then enables the local manager at boot, because it will hold the only copy of

@@ -26,33 +26,17 @@ import org.personalcontainers.transport.join.Nonce;
 /**
  * Runs the client side of the join protocol on one connection. Does not depend on the wall clock.
  */
-final class JoinAttempt {
+record JoinAttempt(
+    JoinFile joinFile,
+    NodePublicKey ownKey,
+    MembershipStore membership,
+    JoinStatusProvider status,
+    RandomGenerator random,
+    BooleanSupplier hasManager) {
   private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(10);
 
   /** The server holds a poll for 25 seconds. */
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(40);
-
-  private final JoinFile joinFile;
-  private final NodePublicKey ownKey;
-  private final MembershipStore membership;
-  private final JoinStatusProvider status;
-  private final RandomGenerator random;
-  private final BooleanSupplier hasManager;
-
-  JoinAttempt(
-      JoinFile joinFile,
-      NodePublicKey ownKey,
-      MembershipStore membership,
-      JoinStatusProvider status,
-      RandomGenerator random,
-      BooleanSupplier hasManager) {
-    this.joinFile = joinFile;
-    this.ownKey = ownKey;
-    this.membership = membership;
-    this.status = status;
-    this.random = random;
-    this.hasManager = hasManager;
-  }
 
   /** The result of an attempt. */
   sealed interface Result {

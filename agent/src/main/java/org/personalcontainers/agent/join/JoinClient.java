@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.join;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -9,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -75,7 +76,7 @@ public final class JoinClient implements AutoCloseable {
           log.accept("join request to " + contact + ": " + outcome.message());
           lastMessage = outcome.message();
         }
-      } while (!finished.await(outcome.delay().toMillis(), TimeUnit.MILLISECONDS));
+      } while (!finished.await(outcome.delay().toMillis(), MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -200,9 +201,7 @@ public final class JoinClient implements AutoCloseable {
 
   /** Waits until this node is a member, the client is closed, or the timeout expires. */
   Progress await(Duration timeout) throws InterruptedException {
-    return finished.await(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        ? Progress.FINISHED
-        : Progress.JOINING;
+    return finished.await(timeout.toMillis(), MILLISECONDS) ? Progress.FINISHED : Progress.JOINING;
   }
 
   /** Whether the client is still sending requests. */

@@ -67,7 +67,8 @@ public record JoinFileLoader(Path systemFile, Path bootFile, FileStorage storage
     Optional<byte[]> provided =
         readFile(bootFile, LinkOption.NOFOLLOW_LINKS).filter(bytes -> !isImported(bytes));
     if (provided.isPresent()
-        && parse(bootFile, provided.get()) instanceof JoinFileResult.Invalid(var problems)) {
+        && JoinYaml.parse(bootFile.toString(), provided.get())
+            instanceof JoinFileResult.Invalid(var problems)) {
       return new Result.Invalid(problems);
     }
     if (provided.isPresent()) {
@@ -78,7 +79,7 @@ public record JoinFileLoader(Path systemFile, Path bootFile, FileStorage storage
       return new Result.Absent();
     }
     restrictPermissions();
-    return toResult(parse(systemFile, stored.get()));
+    return toResult(JoinYaml.parse(systemFile.toString(), stored.get()));
   }
 
   /** A manually written file may be world-readable, but it contains the join key. */
@@ -113,10 +114,6 @@ public record JoinFileLoader(Path systemFile, Path bootFile, FileStorage storage
     try (var in = Files.newInputStream(path, options)) {
       return Optional.of(in.readNBytes(MAX_BYTES));
     }
-  }
-
-  private static JoinFileResult parse(Path path, byte[] content) {
-    return JoinYaml.parse(path.toString(), content);
   }
 
   private void importFile(byte[] content) throws IOException {

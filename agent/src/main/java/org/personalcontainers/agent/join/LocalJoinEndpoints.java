@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.BootstrapMessages.MissingReason;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
@@ -18,17 +19,16 @@ import org.personalcontainers.transport.join.NodePublicKey;
 import org.personalcontainers.transport.join.PreBootstrapState;
 
 /** The join endpoints on the agent's Unix socket, used by pcctl and the local manager. */
-public final class LocalJoinEndpoints {
+public record LocalJoinEndpoints(
+    KeyFingerprint ownFingerprint,
+    MembershipStore membership,
+    PendingNodes pendingNodes,
+    BootstrapNodeReserver proposer,
+    LocalNode self) {
 
   private static final String KEY_MISMATCH =
       "it is reachable, but did not prove that it has the same join key and cluster name; compare"
           + " its join.yml with this node's";
-
-  private final KeyFingerprint ownFingerprint;
-  private final MembershipStore membership;
-  private final PendingNodes pendingNodes;
-  private final BootstrapNodeReserver proposer;
-  private final LocalNode self;
 
   /** Provides this node's own join data. */
   interface LocalNode {
@@ -55,19 +55,6 @@ public final class LocalJoinEndpoints {
 
     /** Describes the existing cluster that prevents this node from bootstrapping, if any. */
     Optional<String> existingClusterConflict();
-  }
-
-  LocalJoinEndpoints(
-      KeyFingerprint ownFingerprint,
-      MembershipStore membership,
-      PendingNodes pendingNodes,
-      BootstrapNodeReserver proposer,
-      LocalNode self) {
-    this.ownFingerprint = ownFingerprint;
-    this.membership = membership;
-    this.pendingNodes = pendingNodes;
-    this.proposer = proposer;
-    this.self = self;
   }
 
   /**
@@ -130,17 +117,15 @@ public final class LocalJoinEndpoints {
             contact ->
                 new BootstrapMessages.MissingNode(
                     contact.toString(),
-                    isListed
-                        ? missingReason(contact)
-                        : BootstrapMessages.MissingReason.NOT_A_CONTACT,
+                    isListed ? missingReason(contact) : MissingReason.NOT_A_CONTACT,
                     self.hasKeyMismatch(contact) ? Optional.of(KEY_MISMATCH) : Optional.empty()))
         .toList();
   }
 
-  private BootstrapMessages.MissingReason missingReason(AgentAddress contact) {
+  private MissingReason missingReason(AgentAddress contact) {
     return self.serverKeyAt(contact).isPresent()
-        ? BootstrapMessages.MissingReason.REACHABLE
-        : BootstrapMessages.MissingReason.UNREACHABLE;
+        ? MissingReason.REACHABLE
+        : MissingReason.UNREACHABLE;
   }
 
   /** Also compares keys, because join.yml may use a different name than the node itself. */

@@ -47,10 +47,8 @@ public final class MacvlanHostInterfaces {
         // The kernel prints addresses as little-endian numbers on amd64 and arm64.
         int base = Integer.reverseBytes(HexFormat.fromHexDigits(fields[1]));
         byte[] bytes = HexFormat.of().parseHex(HexFormat.of().toHexDigits(base));
-        destinations.add(
-            new Subnet(
-                new IpAddress(InetAddress.getByAddress(bytes).getHostAddress()),
-                Integer.bitCount(HexFormat.fromHexDigits(fields[7]))));
+        var address = new IpAddress(InetAddress.getByAddress(bytes).getHostAddress());
+        destinations.add(new Subnet(address, Integer.bitCount(HexFormat.fromHexDigits(fields[7]))));
       }
     }
     return destinations;

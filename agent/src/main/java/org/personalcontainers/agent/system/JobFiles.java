@@ -1,7 +1,8 @@
 package org.personalcontainers.agent.system;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -125,15 +126,12 @@ public final class JobFiles {
   }
 
   private <T> void write(String path, Class<T> type, T value) throws IOException {
-    files.writePrivate(
-        path, new String(JsonCodec.stored(type).write(value), StandardCharsets.ISO_8859_1));
+    files.writePrivate(path, new String(JsonCodec.stored(type).write(value), ISO_8859_1));
   }
 
   private <T> Optional<T> read(String path, Class<T> type) throws IOException {
     try {
-      return files
-          .read(path)
-          .map(text -> JsonCodec.stored(type).read(text.getBytes(StandardCharsets.ISO_8859_1)));
+      return files.read(path).map(text -> JsonCodec.stored(type).read(text.getBytes(ISO_8859_1)));
     } catch (DecodeException e) {
       throw new IOException(path + " is damaged: " + e.getMessage(), e);
     }

@@ -15,6 +15,7 @@ import org.personalcontainers.core.api.AgentUploadRequest;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UploadPiece;
 import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.api.UploadResult.UploadState;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MountStatus;
@@ -96,11 +97,9 @@ public final class UploadEndpoint {
             mounted(upload.volume()), volume.relativize(Path.of(upload.path().value())));
     if (upload.piece().filter(piece -> piece.mode() == UploadPiece.Mode.COMPARE).isPresent()) {
       return new UploadResult(
-          upload.path(),
-          UploadResult.UploadState.EXISTS,
-          staging.compare(upload.piece().get().entries()));
+          upload.path(), UploadState.EXISTS, staging.compare(upload.piece().get().entries()));
     }
-    UploadResult.UploadState state =
+    UploadState state =
         upload.piece().isPresent()
             ? staging.write(upload.piece().get(), Instant.now())
             : staging.state();

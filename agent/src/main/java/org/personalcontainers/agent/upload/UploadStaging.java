@@ -1,6 +1,7 @@
 package org.personalcontainers.agent.upload;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.net.URI;
@@ -162,8 +163,7 @@ record UploadStaging(Path volume, Path target) {
     }
     // With WRITE, the call does not block if a container has just replaced the file with a FIFO.
     try (var file =
-        parent.newByteChannel(
-            name, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, NOFOLLOW_LINKS))) {
+        parent.newByteChannel(name, Set.of(StandardOpenOption.READ, WRITE, NOFOLLOW_LINKS))) {
       return entry
               .content()
               .orElseThrow()
@@ -211,8 +211,7 @@ record UploadStaging(Path volume, Path target) {
     }
     ByteBuffer content = ByteBuffer.wrap(Base64.getDecoder().decode(entry.content().get()));
     try (FileChannel file =
-        FileChannel.open(
-            path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, NOFOLLOW_LINKS)) {
+        FileChannel.open(path, StandardOpenOption.CREATE, WRITE, NOFOLLOW_LINKS)) {
       while (content.hasRemaining()) {
         file.write(content, entry.offset() + content.position());
       }

@@ -11,8 +11,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.app.AppSpec.Limits;
 import org.personalcontainers.core.app.AppSpec.Mount;
+import org.personalcontainers.core.app.AppSpec.PublishedPort;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
+import org.personalcontainers.core.app.AppSpec.Web.EntryPoint;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -114,12 +116,7 @@ public record AppChange(
     var ports =
         field(
             "publish",
-            () ->
-                merge(
-                    app.published(),
-                    publish,
-                    AppSpec.PublishedPort::new,
-                    AppSpec.PublishedPort::key));
+            () -> merge(app.published(), publish, PublishedPort::new, PublishedPort::key));
     var names =
         field("secrets", () -> merge(app.secrets(), secrets, SecretName::new, SecretName::value));
     int count = replicas.orElse(app.replicas());
@@ -210,10 +207,8 @@ public record AppChange(
         hsts.map(enabled -> enabled ? Web.Hsts.ENABLED : Web.Hsts.DISABLED)
             .or(() -> web.map(Web::hsts))
             .orElse(Web.Hsts.ENABLED);
-    Web.EntryPoint entryPoint =
-        internal.orElse(app.isOnInternalEntryPoint())
-            ? Web.EntryPoint.INTERNAL
-            : Web.EntryPoint.PUBLIC;
+    EntryPoint entryPoint =
+        internal.orElse(app.isOnInternalEntryPoint()) ? EntryPoint.INTERNAL : EntryPoint.PUBLIC;
     int newPort = port.or(() -> web.map(Web::port)).orElse(Web.DEFAULT_PORT);
     return Optional.of(
         field(

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.app;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +13,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
@@ -173,9 +174,7 @@ public final class AppComposeFile {
 
   private static String rule(Web web) {
     String hosts =
-        web.domains().stream()
-            .map(domain -> "Host(`" + domain + "`)")
-            .collect(Collectors.joining(" || "));
+        web.domains().stream().map(domain -> "Host(`" + domain + "`)").collect(joining(" || "));
     return web.route().map(UrlPath::value).map(path -> withPathPrefix(hosts, path)).orElse(hosts);
   }
 
@@ -321,7 +320,7 @@ public final class AppComposeFile {
 
     /** The Authorization header is removed, so the container never receives the password. */
     private void addBasicAuth(List<BasicAuthLogin> logins) {
-      String users = logins.stream().map(BasicAuthLogin::toString).collect(Collectors.joining(","));
+      String users = logins.stream().map(BasicAuthLogin::toString).collect(joining(","));
       String prefix = register("auth");
       labels.put(prefix + USERS, users);
       labels.put(prefix + ".basicauth.realm", app.value());

@@ -52,18 +52,14 @@ public record CertificateBundle(
         (name, certificate) ->
             all.append(name)
                 .append('\n')
-                .append(hash(certificate.chain()))
-                .append(hash(certificate.key().value()))
+                .append(ContentHash.of(certificate.chain()).value())
+                .append(ContentHash.of(certificate.key().value()).value())
                 .append('\n'));
     keyAuthorizations.forEach(
         (token, keyAuthorization) ->
             all.append(token).append('=').append(keyAuthorization).append('\n'));
     ui.ifPresent(route -> all.append(route.content().value()));
     return ContentHash.of(all.toString());
-  }
-
-  private static String hash(String text) {
-    return ContentHash.of(text).value();
   }
 
   @Override

@@ -87,7 +87,8 @@ public final class TraefikHostNames {
       labels.forEach(
           (label, text) -> {
             names.addAll(of(RULE.matcher(label), labels, entryPoints, hosts(text)));
-            names.addAll(of(TLS_DOMAIN.matcher(label), labels, entryPoints, splitDomains(text)));
+            names.addAll(
+                of(TLS_DOMAIN.matcher(label), labels, entryPoints, List.of(text.split(",", -1))));
           });
     }
     return names;
@@ -130,10 +131,6 @@ public final class TraefikHostNames {
         .map(quoted -> quoted.group(1))
         .filter(host -> !host.startsWith("*"))
         .toList();
-  }
-
-  private static List<String> splitDomains(String domains) {
-    return List.of(domains.split(",", -1));
   }
 
   /**

@@ -9,7 +9,6 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
@@ -81,7 +80,7 @@ final class BrickSetRules {
       if (isCopy(created, volume, brick) && !replaced) {
         unsafe(remove, "no verified brick has taken the place of " + brick.path());
       }
-      if (!volume.pendingHeals().equals(Fact.known(0)) || !isOnline(volume, brick)) {
+      if (!volume.isHealed() || !isOnline(volume, brick)) {
         bricks.checkBlank(remove, remove.volume(), brick);
       }
     }

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.RANGE_CONFLICT;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +36,7 @@ record IpRangeRules(ValidationContext context, ViolationCollector violations) {
     for (NodeSpec node : context.spec().nodes().values()) {
       if (init.pool().contains(node.address())) {
         violations.add(
-            PlanInvariant.RANGE_CONFLICT,
-            init,
-            init.pool() + " contains the address of " + node.name());
+            RANGE_CONFLICT, init, init.pool() + " contains the address of " + node.name());
       }
     }
     for (NetworkSpec network : context.spec().networks().values()) {
@@ -45,7 +45,7 @@ record IpRangeRules(ValidationContext context, ViolationCollector violations) {
           .ifPresent(
               subnet ->
                   violations.add(
-                      PlanInvariant.RANGE_CONFLICT,
+                      RANGE_CONFLICT,
                       init,
                       init.pool() + " overlaps " + subnet + " of network " + network.name()));
     }
@@ -113,7 +113,6 @@ record IpRangeRules(ValidationContext context, ViolationCollector violations) {
   }
 
   private void conflict(Allocation allocation, String message) {
-    violations.add(
-        PlanInvariant.RANGE_CONFLICT, allocation.step(), allocation.range() + ": " + message);
+    violations.add(RANGE_CONFLICT, allocation.step(), allocation.range() + ": " + message);
   }
 }

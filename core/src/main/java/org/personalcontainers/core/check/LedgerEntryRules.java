@@ -1,5 +1,7 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.PRECONDITION_NOT_MET;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -90,9 +92,7 @@ final class LedgerEntryRules {
           notRecorded(step, "the swarm is pending on " + node);
         } else if (context.status(node).isPresent()) {
           violations.add(
-              PlanInvariant.PRECONDITION_NOT_MET,
-              step,
-              node + " is reachable, so its state must be used");
+              PRECONDITION_NOT_MET, step, node + " is reachable, so its state must be used");
         }
       }
     }
@@ -108,8 +108,7 @@ final class LedgerEntryRules {
     }
     for (NodeName node : context.spec().nodes().keySet()) {
       if (context.status(node).filter(LedgerEntryRules::isInNoSwarm).isEmpty()) {
-        violations.add(
-            PlanInvariant.PRECONDITION_NOT_MET, step, node + " might still be in that swarm");
+        violations.add(PRECONDITION_NOT_MET, step, node + " might still be in that swarm");
       }
     }
   }
@@ -186,13 +185,11 @@ final class LedgerEntryRules {
           idMismatch(step, member + " still has peer " + replaced.lost());
         }
       } else {
-        violations.add(
-            PlanInvariant.PRECONDITION_NOT_MET, step, "the peers of " + member + " are unknown");
+        violations.add(PRECONDITION_NOT_MET, step, "the peers of " + member + " are unknown");
       }
     }
     if (!known) {
-      violations.add(
-          PlanInvariant.PRECONDITION_NOT_MET, step, "no node has peer " + replaced.replacement());
+      violations.add(PRECONDITION_NOT_MET, step, "no node has peer " + replaced.replacement());
     }
     if (context.ledger().volumes().values().stream()
         .anyMatch(b -> hasBrickOn(b, replaced.node()))) {
@@ -291,10 +288,9 @@ final class LedgerEntryRules {
       notRecorded(step, "no such directory was created on " + node);
     }
     if (context.bricks(node, replaced.volume()).isEmpty()) {
-      violations.add(
-          PlanInvariant.PRECONDITION_NOT_MET, step, "the bricks on " + node + " are unknown");
+      violations.add(PRECONDITION_NOT_MET, step, "the bricks on " + node + " are unknown");
     } else if (context.isCreated(replaced.volume(), replaced.lost())) {
-      violations.add(PlanInvariant.PRECONDITION_NOT_MET, step, replaced.lost().path() + " exists");
+      violations.add(PRECONDITION_NOT_MET, step, replaced.lost().path() + " exists");
     }
     bricks.checkNumber(step, replaced.volume(), replaced.replacement());
   }

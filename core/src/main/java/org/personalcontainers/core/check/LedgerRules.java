@@ -1,5 +1,7 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.CREATED_TWICE;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -60,7 +62,7 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
         }
       }
       case SwarmRecord.Created(SwarmId id) ->
-          violations.add(PlanInvariant.CREATED_TWICE, init, "the swarm was created with ID " + id);
+          violations.add(CREATED_TWICE, init, "the swarm was created with ID " + id);
     }
   }
 
@@ -150,12 +152,9 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
         }
       }
       case VolumeRecord.Created created ->
-          violations.add(
-              PlanInvariant.CREATED_TWICE,
-              create,
-              "the volume was created with ID " + created.id());
+          violations.add(CREATED_TWICE, create, "the volume was created with ID " + created.id());
       case VolumeRecord.Local local ->
-          violations.add(PlanInvariant.CREATED_TWICE, create, "the volume is a local volume");
+          violations.add(CREATED_TWICE, create, "the volume is a local volume");
     }
   }
 

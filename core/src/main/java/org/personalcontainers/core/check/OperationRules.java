@@ -20,7 +20,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.HostStep.StartJob;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
@@ -31,7 +31,7 @@ import org.personalcontainers.core.step.WriteLedger;
  */
 record OperationRules(ValidationContext context, ViolationCollector violations) {
   void check(Step step) {
-    if (step instanceof HostStep.StartJob start) {
+    if (step instanceof StartJob start) {
       Optional<Operation> operation =
           context.ledger().operations().get(start.id().operation()).filter(Operation::isRunning);
       if (operation.isEmpty()) {
@@ -41,23 +41,21 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
       }
     }
     switch (step) {
-      case HostStep.StartJob(_, _, BackgroundJob.UnmountVolume job) ->
-          requireDeletion(step, job.volume());
+      case StartJob(_, _, BackgroundJob.UnmountVolume job) -> requireDeletion(step, job.volume());
       case StorageStep.DeleteVolume delete -> requireDeletion(step, delete.volume());
-      case HostStep.StartJob(_, _, BackgroundJob.DeleteBrick job) ->
-          requireDeleted(step, job.volume());
+      case StartJob(_, _, BackgroundJob.DeleteBrick job) -> requireDeleted(step, job.volume());
       case WriteLedger(LedgerEntry.VolumeDeleted(VolumeName volume)) ->
           requireDeleted(step, volume);
-      case HostStep.StartJob(_, JobId id, BackgroundJob.OverwriteVersions job) ->
+      case StartJob(_, JobId id, BackgroundJob.OverwriteVersions job) ->
           new SplitBrainRules(context, violations).check(step, id, job);
       case WriteLedger(LedgerEntry.NodeReplaced replaced) -> requireReplaced(step, replaced);
-      case HostStep.StartJob(_, _, BackgroundJob.DeleteFiles(var location)) ->
+      case StartJob(_, _, BackgroundJob.DeleteFiles(var location)) ->
           requireDataDeletion(step, location);
       case WriteLedger(LedgerEntry.BlockDeleted(var volume)) ->
           requireDataDeletion(step, new DataLocation.Block(volume));
-      case HostStep.StartJob(var node, _, BackgroundJob.CopyFiles(var from, var to, _)) ->
+      case StartJob(var node, _, BackgroundJob.CopyFiles(var from, var to, _)) ->
           requireStoppedStack(step, new OperationTask.MoveData.Copy(node, from, to));
-      case HostStep.StartJob(_, JobId id, BackgroundJob.Backup(BackupJob.RestorePart _)) ->
+      case StartJob(_, JobId id, BackgroundJob.Backup(BackupJob.RestorePart _)) ->
           requireRestore(step, id);
       default -> {}
     }

@@ -9,7 +9,7 @@ import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.StorageStep.ProbePeer;
 
 /**
  * Checks that a pool member probes a standalone daemon, and that both have hosts entries and a
@@ -21,8 +21,7 @@ record PeerProbeRules(ValidationContext context, ViolationCollector violations) 
    * its UUID was restored or a probe was interrupted. Only a probe from that node reconnects the
    * two.
    */
-  static boolean isRejoin(
-      ValidationContext context, StorageStep.ProbePeer probe, NodeStatus prober) {
+  static boolean isRejoin(ValidationContext context, ProbePeer probe, NodeStatus prober) {
     return prober.pool() instanceof Fact.Known<GlusterPool>(GlusterPool own)
         && own.peers().isEmpty()
         && context.status(probe.peer()).map(NodeStatus::pool).orElse(prober.pool())
@@ -30,7 +29,7 @@ record PeerProbeRules(ValidationContext context, ViolationCollector violations) 
         && pool.peers().containsKey(own.self());
   }
 
-  void check(StorageStep.ProbePeer probe, NodeStatus prober) {
+  void check(ProbePeer probe, NodeStatus prober) {
     Optional<NodeStatus> target = context.status(probe.peer());
     if (target.isEmpty()) {
       violations.add(PlanInvariant.UNREACHABLE_NODE, probe, probe.peer() + " is unreachable");
@@ -44,7 +43,7 @@ record PeerProbeRules(ValidationContext context, ViolationCollector violations) 
     }
   }
 
-  private void checkProber(StorageStep.ProbePeer probe, GlusterPool pool) {
+  private void checkProber(ProbePeer probe, GlusterPool pool) {
     if (!context.isRecorded(probe.node(), pool.self())) {
       unprepared(probe, probe.node() + " is not recorded as peer " + pool.self());
     }
@@ -53,7 +52,7 @@ record PeerProbeRules(ValidationContext context, ViolationCollector violations) 
     }
   }
 
-  private boolean otherPoolExists(StorageStep.ProbePeer probe) {
+  private boolean otherPoolExists(ProbePeer probe) {
     for (NodeStatus status : context.statuses()) {
       if (!status.node().equals(probe.node())
           && status.pool() instanceof Fact.Known<GlusterPool>(GlusterPool pool)
@@ -64,7 +63,7 @@ record PeerProbeRules(ValidationContext context, ViolationCollector violations) 
     return false;
   }
 
-  private void checkTarget(StorageStep.ProbePeer probe, GlusterPool pool, NodeStatus target) {
+  private void checkTarget(ProbePeer probe, GlusterPool pool, NodeStatus target) {
     switch (target.pool()) {
       case Fact.Unknown<GlusterPool>(String reason) ->
           violations.add(
@@ -94,7 +93,7 @@ record PeerProbeRules(ValidationContext context, ViolationCollector violations) 
     return true;
   }
 
-  private void checkHosts(StorageStep.ProbePeer probe, GlusterPool pool, NodeStatus status) {
+  private void checkHosts(ProbePeer probe, GlusterPool pool, NodeStatus status) {
     switch (status.host()) {
       case Fact.Unknown<HostStatus>(String reason) ->
           unprepared(probe, "the hosts file of " + status.node() + " is unknown: " + reason);
@@ -117,8 +116,7 @@ record PeerProbeRules(ValidationContext context, ViolationCollector violations) 
    * The entry must have the address from the spec. Any address is accepted for a node that is no
    * longer in the spec.
    */
-  private void checkHostsEntry(
-      StorageStep.ProbePeer probe, NodeName name, NodeStatus status, HostStatus host) {
+  private void checkHostsEntry(ProbePeer probe, NodeName name, NodeStatus status, HostStatus host) {
     NodeSpec nodeSpec = context.spec().nodes().get(name);
     boolean resolves =
         nodeSpec == null
@@ -129,7 +127,7 @@ record PeerProbeRules(ValidationContext context, ViolationCollector violations) 
     }
   }
 
-  private void unprepared(StorageStep.ProbePeer probe, String message) {
+  private void unprepared(ProbePeer probe, String message) {
     violations.add(PlanInvariant.PROBE_UNPREPARED, probe, message);
   }
 }

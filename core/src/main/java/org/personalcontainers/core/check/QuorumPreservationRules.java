@@ -147,14 +147,11 @@ record QuorumPreservationRules(ValidationContext context, ViolationCollector vio
       boolean confirmed = false;
       for (NodeStatus reporter : context.statuses()) {
         if (hasQuorum(reporter)) {
-          confirmed |= confirms(replace, reporter, replace.volume(), loss(replace, peer));
+          confirmed |=
+              confirms(replace, reporter, replace.volume(), new Loss(peer, replace.oldBrick()));
         }
       }
       requireConfirmed(replace, replace.volume(), confirmed);
-    }
-
-    private static Loss loss(StorageStep.ReplaceBrick replace, Optional<PeerId> peer) {
-      return new Loss(peer, replace.oldBrick());
     }
 
     /** The brick that is being replaced. */
@@ -206,7 +203,7 @@ record QuorumPreservationRules(ValidationContext context, ViolationCollector vio
      * online.
      */
     private void checkHealing(Step step, NodeStatus reporter, GlusterVolume volume, Loss loss) {
-      if (!volume.pendingHeals().equals(Fact.known(0)) && !allOthersOnline(volume, loss)) {
+      if (!volume.isHealed() && !allOthersOnline(volume, loss)) {
         unsafe(
             step, reporter, volume.name(), "heals are pending and not all other bricks are online");
       }

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.RecoverCluster;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
@@ -37,9 +37,7 @@ record RecoveryRules(ValidationContext context, ViolationCollector violations) {
   /** {@link BrickSetRules} checks that a verified copy remains. */
   void check(StorageStep.RemoveBricks remove, Predicate<BrickLocation> isCopy) {
     Set<NodeName> lost =
-        requireRecovery(remove)
-            .<Set<NodeName>>map(OperationTask.RecoverCluster::lostNodes)
-            .orElse(Set.of());
+        requireRecovery(remove).<Set<NodeName>>map(RecoverCluster::lostNodes).orElse(Set.of());
     for (BrickLocation brick : remove.bricks()) {
       if (!lost.contains(brick.node()) && isCopy.test(brick)) {
         new BrickRules(context, violations).checkLost(remove, remove.volume(), brick);
@@ -50,8 +48,8 @@ record RecoveryRules(ValidationContext context, ViolationCollector violations) {
     }
   }
 
-  private Optional<OperationTask.RecoverCluster> requireRecovery(Step step) {
-    Optional<OperationTask.RecoverCluster> recovery =
+  private Optional<RecoverCluster> requireRecovery(Step step) {
+    Optional<RecoverCluster> recovery =
         context.ledger().operations().recovery().filter(task -> !task.lostNodes().isEmpty());
     if (recovery.isEmpty()) {
       violations.add(PlanInvariant.UNAPPROVED, step, "no recovery from lost nodes is running");

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.ID_MISMATCH;
+
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -28,8 +30,7 @@ record ReplicationRules(ValidationContext context, ViolationCollector violations
           PlanInvariant.NOT_IN_LEDGER, step, "the operator did not choose this directory");
     }
     if (!context.isCreated(step.volume(), step.directory())) {
-      violations.add(
-          PlanInvariant.ID_MISMATCH, step, "the directory was not observed with its marker");
+      violations.add(ID_MISMATCH, step, "the directory was not observed with its marker");
     }
   }
 
@@ -49,9 +50,7 @@ record ReplicationRules(ValidationContext context, ViolationCollector violations
             .isPresent();
     if (!observed) {
       violations.add(
-          PlanInvariant.ID_MISMATCH,
-          step,
-          "the node does not report this volume with the chosen directory");
+          ID_MISMATCH, step, "the node does not report this volume with the chosen directory");
     }
   }
 

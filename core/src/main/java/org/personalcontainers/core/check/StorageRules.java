@@ -1,5 +1,8 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.ID_MISMATCH;
+import static org.personalcontainers.core.check.PlanInvariant.INVALID_MOUNT;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -139,10 +142,7 @@ final class StorageRules {
       violations.add(
           PlanInvariant.PRECONDITION_NOT_MET, step, step.node() + " has no volume " + name);
     } else if (!reported.get().id().equals(expected)) {
-      violations.add(
-          PlanInvariant.ID_MISMATCH,
-          step,
-          step.node() + " reports volume ID " + reported.get().id());
+      violations.add(ID_MISMATCH, step, step.node() + " reports volume ID " + reported.get().id());
     }
   }
 
@@ -167,7 +167,7 @@ final class StorageRules {
   private void checkRestore(StorageStep.RestorePeer restore, NodeStatus status) {
     Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", restore);
     if (pool.isPresent() && !pool.get().self().equals(restore.found())) {
-      violations.add(PlanInvariant.ID_MISMATCH, restore, "its peer UUID is " + pool.get().self());
+      violations.add(ID_MISMATCH, restore, "its peer UUID is " + pool.get().self());
     }
     if (pool.isPresent() && !pool.get().peers().isEmpty()) {
       violations.add(PlanInvariant.PRECONDITION_NOT_MET, restore, restore.node() + " has peers");
@@ -183,10 +183,7 @@ final class StorageRules {
         .requireKnown(status.mounts(), "mount status", mount)
         .map(mounts -> mounts.get(mount.mountPoint()))
         .filter(existing -> existing.health() != MountStatus.Health.DEAD)
-        .ifPresent(
-            _ ->
-                violations.add(
-                    PlanInvariant.INVALID_MOUNT, mount, "the existing mount is not dead"));
+        .ifPresent(_ -> violations.add(INVALID_MOUNT, mount, "the existing mount is not dead"));
     boolean available =
         switch (mount.source()) {
           case MountStatus.Source.Volume(VolumeName name) ->
@@ -196,8 +193,7 @@ final class StorageRules {
           case MountStatus.Source.Other other -> false;
         };
     if (!available) {
-      violations.add(
-          PlanInvariant.INVALID_MOUNT, mount, "the mount source was not observed as available");
+      violations.add(INVALID_MOUNT, mount, "the mount source was not observed as available");
     }
   }
 
@@ -214,8 +210,7 @@ final class StorageRules {
             mount ->
                 mount.source().equals(source) && mount.adoption().equals(Optional.of(expected)))
         .isEmpty()) {
-      violations.add(
-          PlanInvariant.INVALID_MOUNT, step, "the mount was not observed as " + expected);
+      violations.add(INVALID_MOUNT, step, "the mount was not observed as " + expected);
     }
   }
 
@@ -251,7 +246,7 @@ final class StorageRules {
         violations.requireKnown(status.mounts(), "mount status", directories);
     if (mounts.isPresent() && !isMounted(mounts.get(), directories)) {
       violations.add(
-          PlanInvariant.INVALID_MOUNT,
+          INVALID_MOUNT,
           directories,
           directories.volume() + " is not mounted at " + directories.mountPoint());
     }
@@ -282,8 +277,7 @@ final class StorageRules {
       }
       var volumes = violations.requireKnown(status.volumes(), "volume list", reset);
       if (volumes.isPresent() && !reset.volumes().containsAll(volumes.get().keySet())) {
-        violations.add(
-            PlanInvariant.ID_MISMATCH, reset, "it has volumes " + volumes.get().keySet());
+        violations.add(ID_MISMATCH, reset, "it has volumes " + volumes.get().keySet());
       }
       if (volumes.isPresent() && !isKnownToOtherPeer(reset.node(), volumes.get())) {
         violations.add(
@@ -295,14 +289,11 @@ final class StorageRules {
 
     private void checkPool(StorageStep.ResetPeer reset, GlusterPool pool) {
       if (!pool.self().equals(reset.expected())) {
-        violations.add(PlanInvariant.ID_MISMATCH, reset, "its peer UUID is " + pool.self());
+        violations.add(ID_MISMATCH, reset, "its peer UUID is " + pool.self());
       }
       for (PeerId peer : pool.peers().keySet()) {
         if (!context.ledger().peers().containsValue(peer)) {
-          violations.add(
-              PlanInvariant.ID_MISMATCH,
-              reset,
-              "it has peer " + peer + ", which belongs to no node");
+          violations.add(ID_MISMATCH, reset, "it has peer " + peer + ", which belongs to no node");
         }
       }
     }

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.ID_MISMATCH;
+
 import java.util.Optional;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.NetworkName;
@@ -84,9 +86,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
         && !(membership.get() instanceof SwarmMembership.Member(var id, _, _, _)
             && id.equals(leave.expected()))) {
       violations.add(
-          PlanInvariant.ID_MISMATCH,
-          leave,
-          leave.node() + " reports swarm membership " + membership.get());
+          ID_MISMATCH, leave, leave.node() + " reports swarm membership " + membership.get());
     }
   }
 
@@ -94,9 +94,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     Optional<SwarmStatus> view = requireView(set, status);
     if (view.isPresent() && view.get().version() != set.version()) {
       violations.add(
-          PlanInvariant.ID_MISMATCH,
-          set,
-          "the version of the swarm settings is " + view.get().version());
+          ID_MISMATCH, set, "the version of the swarm settings is " + view.get().version());
     }
   }
 
@@ -132,7 +130,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
                       "reports it as %s at version %d".formatted(node.hostname(), node.version()))
               .orElse("has no node with this ID");
       violations.add(
-          PlanInvariant.ID_MISMATCH,
+          ID_MISMATCH,
           step,
           "the step expects swarm node %s to be %s at version %d, but the swarm %s"
               .formatted(id, name, version, actual));

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.NOT_IN_SPEC;
+
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -32,21 +34,18 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
 
   private void checkHost(HostStep step) {
     requireNode(step, step.node());
+    var spec = context.spec();
     switch (step) {
       case HostStep.WriteFirewall write -> requireFirewallMode(step, FirewallMode.ON);
       case HostStep.RemoveFirewall remove -> requireFirewallMode(step, FirewallMode.OFF);
       case HostStep.InstallCertificates install -> checkCertificates(install);
       case HostStep.ConfigureVip configure
           when configure.config().isPresent()
-              && !configure
-                  .config()
-                  .map(FloatingAddress::address)
-                  .equals(context.spec().ingress().vip()) ->
-          violations.add(PlanInvariant.NOT_IN_SPEC, step, "the spec has another floating address");
+              && !configure.config().map(FloatingAddress::address).equals(spec.ingress().vip()) ->
+          violations.add(NOT_IN_SPEC, step, "the spec has another floating address");
       case HostStep.ConfigureInternalIngress configure
-          when !configure.config().equals(context.spec().ingress().internalOn(step.node())) ->
-          violations.add(
-              PlanInvariant.NOT_IN_SPEC, step, "the spec has another internal entry point");
+          when !configure.config().equals(spec.ingress().internalOn(step.node())) ->
+          violations.add(NOT_IN_SPEC, step, "the spec has another internal entry point");
       default -> {}
     }
   }
@@ -54,17 +53,14 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   private void checkCertificates(HostStep.InstallCertificates step) {
     if (!context.spec().ingress().isIngressNode(step.node())
         || !context.certificates().filter(step.content()::equals).isPresent()) {
-      violations.add(
-          PlanInvariant.NOT_IN_SPEC, step, "this node should not have this certificate bundle");
+      violations.add(NOT_IN_SPEC, step, "this node should not have this certificate bundle");
     }
   }
 
   private void requireFirewallMode(Step step, FirewallMode desired) {
     if (context.spec().firewall() != desired) {
       violations.add(
-          PlanInvariant.NOT_IN_SPEC,
-          step,
-          "the spec sets the firewall to " + context.spec().firewall());
+          NOT_IN_SPEC, step, "the spec sets the firewall to " + context.spec().firewall());
     }
   }
 
@@ -134,7 +130,7 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
       case SwarmStep.CreateOverlay create -> requireNetwork(step, create.network().name());
       case SwarmStep.CreateMacvlanRange create -> {
         if (context.macvlanSpec(create).isEmpty()) {
-          violations.add(PlanInvariant.NOT_IN_SPEC, step, "the spec has no such macvlan network");
+          violations.add(NOT_IN_SPEC, step, "the spec has no such macvlan network");
         }
       }
       case SwarmStep.CreateMacvlan create -> requireNetwork(step, create.network().name());
@@ -142,8 +138,7 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
         if (!(context.desiredStack(deploy.stack()).orElse(null)
                 instanceof DesiredStack.Running running)
             || !running.content().equals(deploy.content())) {
-          violations.add(
-              PlanInvariant.NOT_IN_SPEC, step, "this stack version is not the desired one");
+          violations.add(NOT_IN_SPEC, step, "this stack version is not the desired one");
         }
       }
       case SwarmStep.RemoveStack remove -> {
@@ -151,8 +146,7 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
             .desiredStack(remove.stack())
             .filter(UnmanagedResourceRules::shouldNotRun)
             .isEmpty()) {
-          violations.add(
-              PlanInvariant.NOT_IN_SPEC, step, "this stack should not be stopped or removed");
+          violations.add(NOT_IN_SPEC, step, "this stack should not be stopped or removed");
         }
       }
       default -> {}
@@ -213,19 +207,19 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
 
   private void requireNode(Step step, NodeName name) {
     if (!context.spec().nodes().containsKey(name)) {
-      violations.add(PlanInvariant.NOT_IN_SPEC, step, "node " + name + " is not in cluster.yml");
+      violations.add(NOT_IN_SPEC, step, "node " + name + " is not in cluster.yml");
     }
   }
 
   private void requireNetwork(Step step, NetworkName name) {
     if (!context.spec().networks().containsKey(name)) {
-      violations.add(PlanInvariant.NOT_IN_SPEC, step, "network " + name + " is not in cluster.yml");
+      violations.add(NOT_IN_SPEC, step, "network " + name + " is not in cluster.yml");
     }
   }
 
   private void requireVolume(Step step, VolumeName name) {
     if (!context.spec().storage().volumes().containsKey(name)) {
-      violations.add(PlanInvariant.NOT_IN_SPEC, step, "volume " + name + " is not in cluster.yml");
+      violations.add(NOT_IN_SPEC, step, "volume " + name + " is not in cluster.yml");
     }
   }
 

@@ -1,8 +1,9 @@
 package org.personalcontainers.core.doctor;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.personalcontainers.core.spec.IpAddress;
 
 /** The rules that a node with ufw needs. */
@@ -21,7 +22,7 @@ public final class UfwRules {
    * @param nodes the addresses of the cluster's nodes; empty if they are not known yet
    */
   public static String remedy(Collection<IpAddress> nodes) {
-    String ports = CONTAINER_PORTS.stream().map(String::valueOf).collect(Collectors.joining(","));
+    String ports = CONTAINER_PORTS.stream().map(String::valueOf).collect(joining(","));
     String containers =
         "To let containers reach their node, run: sudo ufw allow in on %s to any port %s proto tcp\n"
             .formatted(BRIDGE, ports);
@@ -30,8 +31,6 @@ public final class UfwRules {
     }
     return containers
         + "To allow the nodes, run: "
-        + nodes.stream()
-            .map(node -> "sudo ufw allow from " + node)
-            .collect(Collectors.joining(" && "));
+        + nodes.stream().map(node -> "sudo ufw allow from " + node).collect(joining(" && "));
   }
 }

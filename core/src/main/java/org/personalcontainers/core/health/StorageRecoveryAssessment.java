@@ -65,24 +65,12 @@ public record StorageRecoveryAssessment(
           && input.spec().storage().volumes().containsKey(name)
           && created.bricks().stream().anyMatch(brick -> lost.contains(brick.node()))) {
         SurvivingBricks bricks = SurvivingBricks.of(input, lost, name);
+        var kept = created.bricks().stream().filter(it -> !lost.contains(it.node())).toList();
+        List<String> warnings = new ArrayList<>(warnings(name, bricks, kept, stored, health));
+        firewallWarning(input).forEach(warnings::add);
         all.add(
             new StorageRecoveryAssessment(
-                name,
-                bricks.outcome(),
-                bricks.sources(),
-                action(bricks),
-                Stream.concat(
-                        warnings(
-                            name,
-                            bricks,
-                            created.bricks().stream()
-                                .filter(brick -> !lost.contains(brick.node()))
-                                .toList(),
-                            stored,
-                            health)
-                            .stream(),
-                        firewallWarning(input))
-                    .toList()));
+                name, bricks.outcome(), bricks.sources(), action(bricks), List.copyOf(warnings)));
       }
     }
     return all;

@@ -10,7 +10,7 @@ import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.image.RegistryRequest;
+import org.personalcontainers.core.image.RegistryRequest.ApplyCredentials;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.StepResult;
@@ -65,10 +65,7 @@ public final class AgentProtocol {
         .ifPresent(access -> fields.put(REPOSITORY, tree(RepositoryAccess.class, access)));
     if (!payload.registries().isEmpty()) {
       fields.put(
-          REGISTRIES,
-          tree(
-              RegistryRequest.ApplyCredentials.class,
-              new RegistryRequest.ApplyCredentials(payload.registries())));
+          REGISTRIES, tree(ApplyCredentials.class, new ApplyCredentials(payload.registries())));
     }
     return bytes(new JsonValue.Fields(fields));
   }
@@ -118,8 +115,8 @@ public final class AgentProtocol {
             optionalField(fields, CERTIFICATES)
                 .map(certificates -> read(CertificateBundle.class, certificates)),
             optionalField(fields, REGISTRIES)
-                .map(all -> read(RegistryRequest.ApplyCredentials.class, all))
-                .map(RegistryRequest.ApplyCredentials::credentials)
+                .map(all -> read(ApplyCredentials.class, all))
+                .map(ApplyCredentials::credentials)
                 .orElse(List.of()),
             optionalField(fields, STORAGE).map(storage -> read(StorageCertificates.class, storage)),
             optionalField(fields, REPOSITORY).map(access -> read(RepositoryAccess.class, access)));

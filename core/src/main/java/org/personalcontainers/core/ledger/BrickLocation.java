@@ -1,6 +1,8 @@
 package org.personalcontainers.core.ledger;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BrickId;
@@ -29,5 +31,9 @@ public record BrickLocation(
 
   public HostPath path() {
     return adoptedPath.orElseGet(() -> root.resolve("brick." + number));
+  }
+
+  public static String describe(List<BrickLocation> bricks) {
+    return bricks.stream().map(it -> it.node + ":" + it.path()).collect(Collectors.joining(", "));
   }
 }

@@ -210,9 +210,7 @@ public record Ledger(
   }
 
   Ledger with(NodeName node, PeerId id) {
-    TreeMap<NodeName, PeerId> updated = new TreeMap<>(peers);
-    updated.put(node, id);
-    return copy(next -> next.peers = updated);
+    return copy(next -> next.peers = SortedCopies.with(peers, node, id));
   }
 
   Ledger withoutPeer(NodeName node) {
@@ -236,15 +234,11 @@ public record Ledger(
   Ledger with(NetworkName network, NodeName node, Subnet range) {
     TreeMap<NodeName, Subnet> inner = new TreeMap<>(ranges(network));
     inner.put(node, range);
-    TreeMap<NetworkName, SortedMap<NodeName, Subnet>> updated = new TreeMap<>(ranges);
-    updated.put(network, SortedCopies.copy(inner));
-    return copy(next -> next.ranges = updated);
+    return copy(next -> next.ranges = SortedCopies.with(ranges, network, SortedCopies.copy(inner)));
   }
 
   Ledger with(VolumeName volume, VolumeRecord record) {
-    TreeMap<VolumeName, VolumeRecord> updated = new TreeMap<>(volumes);
-    updated.put(volume, record);
-    return copy(next -> next.volumes = updated);
+    return copy(next -> next.volumes = SortedCopies.with(volumes, volume, record));
   }
 
   Ledger without(VolumeName volume) {
@@ -267,7 +261,7 @@ public record Ledger(
   public Ledger withApproval(ApprovalId approval) {
     TreeSet<ApprovalId> updated = new TreeSet<>(approvals);
     updated.add(approval);
-    return withApprovals(updated);
+    return copy(next -> next.approvals = updated);
   }
 
   /**
@@ -277,11 +271,7 @@ public record Ledger(
   public Ledger withoutApproval(ApprovalId approval) {
     TreeSet<ApprovalId> updated = new TreeSet<>(approvals);
     updated.remove(approval);
-    return withApprovals(updated);
-  }
-
-  private Ledger withApprovals(SortedSet<ApprovalId> newApprovals) {
-    return copy(next -> next.approvals = newApprovals);
+    return copy(next -> next.approvals = updated);
   }
 
   /** Returns the bricks that were created by hand and are still part of a volume. */

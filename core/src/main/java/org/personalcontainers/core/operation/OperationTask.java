@@ -11,6 +11,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.OperationScope.OfVolume;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -25,11 +26,11 @@ public sealed interface OperationTask {
 
   default OperationScope scope() {
     return switch (this) {
-      case HealFiles task -> new OperationScope.OfVolume(task.name());
-      case ResolveSplitBrain task -> new OperationScope.OfVolume(task.name());
-      case DeleteVolume task -> new OperationScope.OfVolume(task.name());
-      case ReplicateVolume task -> new OperationScope.OfVolume(task.name());
-      case ChangeBricks task -> new OperationScope.OfVolume(task.name());
+      case HealFiles task -> new OfVolume(task.name());
+      case ResolveSplitBrain task -> new OfVolume(task.name());
+      case DeleteVolume task -> new OfVolume(task.name());
+      case ReplicateVolume task -> new OfVolume(task.name());
+      case ChangeBricks task -> new OfVolume(task.name());
       case MoveBlockVolume task -> new OperationScope.OfStack(task.stack());
       case MoveData task -> new OperationScope.OfStack(task.stack());
       case DeleteData task ->
@@ -50,9 +51,7 @@ public sealed interface OperationTask {
 
   /** Returns the volume, if that is the scope. */
   default Optional<VolumeName> volume() {
-    return scope() instanceof OperationScope.OfVolume(VolumeName name)
-        ? Optional.of(name)
-        : Optional.empty();
+    return scope() instanceof OfVolume(VolumeName name) ? Optional.of(name) : Optional.empty();
   }
 
   /** Returns the stack that must not run in the task's current phase. */

@@ -295,11 +295,7 @@ public final class NodeOutageSafetyCheck {
     return !input.spec().storage().volumes().containsKey(volume)
         && input.volume(volume).isEmpty()
         && !others.isEmpty()
-        && others.stream().allMatch(other -> reportsVolumes(input, other));
-  }
-
-  private static boolean reportsVolumes(PlanningInput input, NodeName node) {
-    return input.known(node, NodeStatus::volumes).isPresent();
+        && others.stream().allMatch(other -> input.known(other, NodeStatus::volumes).isPresent());
   }
 
   /**

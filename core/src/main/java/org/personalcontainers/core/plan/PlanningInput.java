@@ -385,25 +385,18 @@ public final class PlanningInput {
    * them.
    */
   public boolean isolatesLostNodes(NodeStatus status) {
-    return status
-        .host()
-        .ifKnown()
-        .filter(
-            host ->
-                spec.firewall() == FirewallMode.OFF
-                    || host.firewall()
-                        .filter(
-                            allowed ->
-                                allowed.stream().allMatch(address -> isExpected(host, address)))
-                        .isPresent())
-        .filter(
-            host ->
-                ledger.lostNodes().stream()
-                    .allMatch(
-                        node ->
-                            node.equals(status.node())
-                                || IpAddress.UNROUTABLE.equals(host.hosts().get(node))))
-        .isPresent();
+    if (!(status.host() instanceof Fact.Known<HostStatus>(var host))) {
+      return false;
+    }
+    boolean filtered =
+        spec.firewall() == FirewallMode.OFF
+            || host.firewall()
+                .filter(allowed -> allowed.stream().allMatch(address -> isExpected(host, address)))
+                .isPresent();
+    return filtered
+        && ledger.lostNodes().stream()
+            .filter(node -> !node.equals(status.node()))
+            .allMatch(node -> IpAddress.UNROUTABLE.equals(host.hosts().get(node)));
   }
 
   /** A node that is only missing from the spec stays in the hosts file and in the firewall. */

@@ -1,7 +1,8 @@
 package org.personalcontainers.core.spec;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -107,15 +108,13 @@ public final class JoinKey {
 
   /** Returns the secret as key material for the join proof. */
   public byte[] bytes() {
-    return reveal().getBytes(StandardCharsets.US_ASCII);
+    return reveal().getBytes(US_ASCII);
   }
 
   /** Returns an ID that is safe to display. The secret cannot be derived from it. */
   public JoinKeyId id() {
     byte[] hash =
-        Digests.sha256()
-            .digest(
-                ("personal-containers key id\n" + reveal()).getBytes(StandardCharsets.US_ASCII));
+        Digests.sha256().digest(("personal-containers key id\n" + reveal()).getBytes(US_ASCII));
     return new JoinKeyId(HexFormat.of().formatHex(hash, 0, 8));
   }
 

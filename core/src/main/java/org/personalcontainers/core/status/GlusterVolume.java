@@ -36,6 +36,15 @@ public record GlusterVolume(
     return selfHealOffline.filter(peers -> !peers.isEmpty()).isPresent();
   }
 
+  public boolean allBricksOnline() {
+    return bricks.stream().allMatch(Brick::isOnline);
+  }
+
+  /** Returns false if the number of pending heals is unknown. */
+  public boolean isHealed() {
+    return pendingHeals.equals(Fact.known(0));
+  }
+
   /** The volume status in Gluster. */
   public enum State {
     CREATED,

@@ -346,10 +346,7 @@ public sealed interface HostStep extends NodeStep {
 
     @Override
     public void predict(PredictedState state) {
-      state.update(
-          node,
-          status ->
-              status.withMounts(status.mounts().map(all -> SortedCopies.without(all, mountPoint))));
+      state.updateMounts(node, all -> SortedCopies.without(all, mountPoint));
     }
   }
 

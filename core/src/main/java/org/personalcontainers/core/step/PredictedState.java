@@ -93,18 +93,15 @@ public final class PredictedState {
   }
 
   void updateMount(NodeName node, HostPath mountPoint, UnaryOperator<MountStatus> change) {
-    update(
+    updateMounts(
         node,
-        status ->
-            status.withMounts(
-                status
-                    .mounts()
-                    .map(
-                        all ->
-                            SortedCopies.with(
-                                all,
-                                mountPoint,
-                                change.apply(Objects.requireNonNull(all.get(mountPoint)))))));
+        all ->
+            SortedCopies.with(
+                all, mountPoint, change.apply(Objects.requireNonNull(all.get(mountPoint)))));
+  }
+
+  void updateMounts(NodeName node, UnaryOperator<SortedMap<HostPath, MountStatus>> change) {
+    update(node, status -> status.withMounts(status.mounts().map(change)));
   }
 
   /** Returns the swarm as the given swarm manager reports it. */

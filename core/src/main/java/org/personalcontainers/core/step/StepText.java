@@ -1,20 +1,12 @@
 package org.personalcontainers.core.step;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.ledger.BrickLocation;
 
 /** Formats values for step descriptions. */
 final class StepText {
   private StepText() {}
-
-  static String bricks(List<BrickLocation> bricks) {
-    return bricks.stream()
-        .map(location -> location.node() + ":" + location.path())
-        .collect(Collectors.joining(", "));
-  }
 
   static String pairs(Map<?, String> pairs) {
     return pairs.entrySet().stream()

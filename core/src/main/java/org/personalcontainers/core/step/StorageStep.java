@@ -236,7 +236,7 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public String action() {
-      return "create volume " + volume + " with bricks " + StepText.bricks(bricks);
+      return "create volume " + volume + " with bricks " + BrickLocation.describe(bricks);
     }
 
     @Override
@@ -430,7 +430,7 @@ public sealed interface StorageStep extends NodeStep {
     @Override
     public String action() {
       return "add %s%s to volume %s"
-          .formatted(arbiters > 0 ? "arbiter " : "", StepText.bricks(bricks), volume);
+          .formatted(arbiters > 0 ? "arbiter " : "", BrickLocation.describe(bricks), volume);
     }
 
     @Override
@@ -491,7 +491,9 @@ public sealed interface StorageStep extends NodeStep {
     public String action() {
       return "remove %s from volume %s, which leaves %s (no directory is deleted)"
           .formatted(
-              StepText.bricks(bricks), volume, replicas == 1 ? "1 brick" : replicas + " bricks");
+              BrickLocation.describe(bricks),
+              volume,
+              replicas == 1 ? "1 brick" : replicas + " bricks");
     }
 
     @Override
@@ -627,10 +629,7 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public void predict(PredictedState state) {
-      state.update(
-          node,
-          status ->
-              status.withMounts(status.mounts().map(all -> SortedCopies.without(all, mountPoint))));
+      state.updateMounts(node, all -> SortedCopies.without(all, mountPoint));
     }
   }
 

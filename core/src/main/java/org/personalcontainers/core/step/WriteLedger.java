@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
@@ -112,7 +113,10 @@ public record WriteLedger(LedgerEntry entry) implements Step {
       case LedgerEntry.RangeAllocated(var network, var node, var range) ->
           "IP range " + range + " of network " + network + " for " + node;
       case LedgerEntry.VolumePending(var volume, var bricks) ->
-          "that volume " + volume + " will be created with bricks " + StepText.bricks(bricks);
+          "that volume "
+              + volume
+              + " will be created with bricks "
+              + BrickLocation.describe(bricks);
       case LedgerEntry.VolumeCreated(var volume, var id) ->
           "volume ID " + id + " for volume " + volume;
       case LedgerEntry.DirectoryPending(var volume, var location) ->
@@ -140,16 +144,19 @@ public record WriteLedger(LedgerEntry entry) implements Step {
         + entry.volume()
         + switch (entry) {
           case LedgerEntry.BrickAdditionPending(_, var bricks, _) ->
-              bricks.isEmpty() ? " gets no new brick" : " will get " + StepText.bricks(bricks);
-          case LedgerEntry.BricksAdded(_, var bricks) -> " now has " + StepText.bricks(bricks);
+              bricks.isEmpty()
+                  ? " gets no new brick"
+                  : " will get " + BrickLocation.describe(bricks);
+          case LedgerEntry.BricksAdded(_, var bricks) ->
+              " now has " + BrickLocation.describe(bricks);
           case LedgerEntry.BricksVerified(_, var bricks) ->
-              " has a complete copy in " + StepText.bricks(bricks);
+              " has a complete copy in " + BrickLocation.describe(bricks);
           case LedgerEntry.BricksRemoved(_, var bricks) ->
-              " no longer uses " + StepText.bricks(bricks);
+              " no longer uses " + BrickLocation.describe(bricks);
           case LedgerEntry.BricksEmptied(_, var bricks) ->
               bricks.isEmpty()
                   ? " has no emptied brick"
-                  : " has lost the files in " + StepText.bricks(bricks);
+                  : " has lost the files in " + BrickLocation.describe(bricks);
         };
   }
 

@@ -1,8 +1,9 @@
 package org.personalcontainers.manager.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -29,12 +30,9 @@ public record Totp(String secret, long usedStep) {
    */
   Optional<Totp> accept(String code, Instant now) {
     long current = now.getEpochSecond() / STEP_SECONDS;
-    byte[] given = code.replace(" ", "").getBytes(StandardCharsets.UTF_8);
+    byte[] given = code.replace(" ", "").getBytes(UTF_8);
     return LongStream.rangeClosed(current - 1, current + 1)
-        .filter(
-            step ->
-                step > usedStep
-                    && MessageDigest.isEqual(given, code(step).getBytes(StandardCharsets.UTF_8)))
+        .filter(step -> step > usedStep && MessageDigest.isEqual(given, code(step).getBytes(UTF_8)))
         .mapToObj(step -> new Totp(secret, step))
         .findFirst();
   }

@@ -32,11 +32,11 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
         ApiRoute.of(ApiEndpoints.LIST_CATALOGUE, _ -> CatalogueStack.list(context)),
         ApiRoute.of(
             ApiEndpoints.GET_CATALOGUE_FORM,
-            request -> CatalogueStack.of(context, request.path(ApiParameters.STACK)).form()),
+            request -> CatalogueStack.of(context, stack(request)).form()),
         ApiRoute.of(ApiEndpoints.DEPLOY_FROM_CATALOGUE, this::deployFromCatalogue),
         ApiRoute.of(
             ApiEndpoints.GET_CATALOGUE_FILES,
-            request -> new AddedCatalogue(context).require(request.path(ApiParameters.STACK))),
+            request -> new AddedCatalogue(context).require(stack(request))),
         ApiRoute.of(
             ApiEndpoints.ADD_TO_CATALOGUE,
             (request, files) -> new AddedCatalogue(context).add(request, stack(request), files)),

@@ -146,12 +146,9 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new AlertEndpoints(new AlertService(context)).all());
     routes.addAll(new RegistryEndpoints(new RegistryLogins(context)).all());
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
+    var service = new UserService(users, passwords);
     routes.addAll(
-        new UserEndpoints(
-                context,
-                new UserService(users, passwords),
-                new TokenService(users, passwords),
-                dependencies.ca())
+        new UserEndpoints(context, service, new TokenService(users, passwords), dependencies.ca())
             .all());
     routes.addAll(new DoctorEndpoints(new ClusterDoctor(context), new ApiRouter(routes)).all());
     return routes.stream()

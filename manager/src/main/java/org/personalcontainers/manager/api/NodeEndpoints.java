@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.api;
 
+import static org.personalcontainers.core.api.ApiParameters.NODE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,10 +59,7 @@ record NodeEndpoints(
             ApiEndpoints.REPLACE_NODE_WITH,
             request ->
                 new NodeReplacementService(context)
-                    .start(
-                        request,
-                        request.path(ApiParameters.NODE),
-                        request.path(ApiParameters.SUCCESSOR))),
+                    .start(request, request.path(NODE), request.path(ApiParameters.SUCCESSOR))),
         ApiRoute.of(ApiEndpoints.LABEL_NODE, this::label),
         ApiRoute.of(ApiEndpoints.DRAIN_NODE, this::drain),
         ApiRoute.of(ApiEndpoints.ACTIVATE_NODE, this::activate),
@@ -72,7 +71,7 @@ record NodeEndpoints(
   }
 
   private NodeDetails node(ApiRequest apiRequest) throws InterruptedException {
-    NodeName name = apiRequest.path(ApiParameters.NODE);
+    NodeName name = apiRequest.path(NODE);
     ClusterSnapshot snapshot = health.get().verifiedSnapshot();
     NodeView view = new NodeView(snapshot.input());
     ClusterStatus.Node found =
@@ -103,7 +102,7 @@ record NodeEndpoints(
 
   private NoBody admit(ApiRequest apiRequest) throws InterruptedException {
     context.state();
-    NodeName name = apiRequest.path(ApiParameters.NODE);
+    NodeName name = apiRequest.path(NODE);
     return respond(
         apiRequest,
         name,
@@ -131,7 +130,7 @@ record NodeEndpoints(
    * request succeeds, because revoking the old key can interrupt the response to a follower.
    */
   private NoBody replace(ApiRequest apiRequest) throws InterruptedException {
-    NodeName name = requireNode(context.state(), apiRequest.path(ApiParameters.NODE)).name();
+    NodeName name = requireNode(context.state(), apiRequest.path(NODE)).name();
     if (AdmissionRecord.of(context.cluster().documents(), name)
         .filter(record -> expectedKey(apiRequest).equals(Optional.of(record.key().fingerprint())))
         .isPresent()) {
@@ -177,7 +176,7 @@ record NodeEndpoints(
       throws InterruptedException {
     return change(
         apiRequest,
-        "label " + apiRequest.path(ApiParameters.NODE),
+        "label " + apiRequest.path(NODE),
         node -> node.withLabels(applyLabels(node, labels)));
   }
 
@@ -189,7 +188,7 @@ record NodeEndpoints(
   }
 
   private ApplySpecResult drain(ApiRequest apiRequest) throws InterruptedException {
-    NodeSpec node = requireNode(context.state(), apiRequest.path(ApiParameters.NODE));
+    NodeSpec node = requireNode(context.state(), apiRequest.path(NODE));
     List<PlanResponse.Wait> warnings =
         node.availability() == Availability.DRAIN
             ? List.of()
@@ -204,9 +203,7 @@ record NodeEndpoints(
   private ApplySpecResult setAvailability(
       ApiRequest apiRequest, String action, Availability desired) throws InterruptedException {
     return change(
-        apiRequest,
-        action + " " + apiRequest.path(ApiParameters.NODE),
-        node -> node.withAvailability(desired));
+        apiRequest, action + " " + apiRequest.path(NODE), node -> node.withAvailability(desired));
   }
 
   /** Adds the warnings to the plan, which the user reads before confirming. */
@@ -248,7 +245,7 @@ record NodeEndpoints(
       ApiRequest apiRequest, String reason, UnaryOperator<NodeSpec> change)
       throws InterruptedException {
     ClusterState state = context.state();
-    NodeSpec node = requireNode(state, apiRequest.path(ApiParameters.NODE));
+    NodeSpec node = requireNode(state, apiRequest.path(NODE));
     TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>(state.spec().nodes());
     nodes.put(node.name(), change.apply(node));
     return applySpec(apiRequest, state, state.spec().withNodes(nodes), reason, Optional.empty());
@@ -256,7 +253,7 @@ record NodeEndpoints(
 
   private ApplySpecResult remove(ApiRequest apiRequest) throws InterruptedException {
     ClusterState state = context.state();
-    NodeName name = apiRequest.path(ApiParameters.NODE);
+    NodeName name = apiRequest.path(NODE);
     NodeRemovalCheck removal = new NodeRemovalCheck(context, name);
     if (!removal.exists()) {
       throw notFound(name);
@@ -280,11 +277,10 @@ record NodeEndpoints(
     String yaml =
         desired.equals(state.spec())
             ? before
-            : NodeYamlEditor.edit(before, desired, apiRequest.path(ApiParameters.NODE));
+            : NodeYamlEditor.edit(before, desired, apiRequest.path(NODE));
     var update = new SpecUpdater.SpecUpdate(state.ledger().revision(), yaml, reason, removed);
     EventType type = removed.isPresent() ? EventType.NODE_REMOVED : EventType.NODE_UPDATED;
     return new SpecUpdater(context)
-        .applySpec(
-            update, apiRequest, type, EventSubject.node(apiRequest.path(ApiParameters.NODE)));
+        .applySpec(update, apiRequest, type, EventSubject.node(apiRequest.path(NODE)));
   }
 }

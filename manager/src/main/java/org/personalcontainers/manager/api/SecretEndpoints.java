@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.api;
 
+import static org.personalcontainers.core.api.ApiParameters.SECRET;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +77,7 @@ record SecretEndpoints(ApiContext context) {
       EventType type,
       String action)
       throws InterruptedException {
-    SecretName name = apiRequest.path(ApiParameters.SECRET);
+    SecretName name = apiRequest.path(SECRET);
     SetSecretResult change =
         new SecretUpdater(context, name).set(request, precondition, apiRequest);
     switch (change.outcome()) {
@@ -97,7 +99,7 @@ record SecretEndpoints(ApiContext context) {
   }
 
   private NoBody remove(ApiRequest apiRequest) throws InterruptedException {
-    SecretName name = apiRequest.path(ApiParameters.SECRET);
+    SecretName name = apiRequest.path(SECRET);
     new SecretUpdater(context, name).remove(apiRequest);
     if (!apiRequest.isDryRun()) {
       recordEvent(apiRequest, EventType.SECRET_REMOVED, "removed secret " + name);
@@ -107,9 +109,6 @@ record SecretEndpoints(ApiContext context) {
 
   private void recordEvent(ApiRequest apiRequest, EventType type, String message) {
     context.recordEvent(
-        apiRequest,
-        type,
-        EventSubject.Kind.SECRET.named(apiRequest.path(ApiParameters.SECRET)),
-        message);
+        apiRequest, type, EventSubject.Kind.SECRET.named(apiRequest.path(SECRET)), message);
   }
 }

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.api;
 
+import static org.personalcontainers.core.api.ApiParameters.STACK;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,8 +68,7 @@ record StackEndpoints(
         ApiRoute.of(
             ApiEndpoints.SET_STACK_OWNER,
             (request, change) ->
-                new StackOwnership(context, request.path(ApiParameters.STACK))
-                    .transfer(change.owner(), request)),
+                new StackOwnership(context, request.path(STACK)).transfer(change.owner(), request)),
         ApiRoute.of(ApiEndpoints.SCALE_STACK, this::scale),
         ApiRoute.of(ApiEndpoints.RESTART_STACK, this::restart),
         ApiRoute.of(
@@ -75,8 +76,7 @@ record StackEndpoints(
             (apiRequest, request) -> deploy(apiRequest, request, Optional.empty(), false)),
         ApiRoute.of(
             ApiEndpoints.UPLOAD_BIND_SOURCE,
-            (apiRequest, piece) ->
-                uploads.upload(apiRequest.path(ApiParameters.STACK), piece, apiRequest)),
+            (apiRequest, piece) -> uploads.upload(apiRequest.path(STACK), piece, apiRequest)),
         ApiRoute.of(ApiEndpoints.ROLLBACK_STACK, this::rollback),
         ApiRoute.of(
             ApiEndpoints.STOP_STACK,
@@ -163,7 +163,7 @@ record StackEndpoints(
 
   private StackPasswordList passwords(ApiRequest apiRequest) {
     context.lastPass();
-    StackName name = apiRequest.path(ApiParameters.STACK);
+    StackName name = apiRequest.path(STACK);
     SortedMap<VariableName, String> passwords =
         new StackPasswords(StackRepository.of(context), name)
             .of(new StackUpdater(context, name).effectiveRevision());
@@ -186,7 +186,7 @@ record StackEndpoints(
       Optional<StackEdit> edit,
       boolean setsEmail)
       throws InterruptedException {
-    StackName name = apiRequest.path(ApiParameters.STACK);
+    StackName name = apiRequest.path(STACK);
     new StackOwnership(context, name).claim(apiRequest, uploads);
     StackUpdater updater = new StackUpdater(context, name);
     DeployStackResult change =
@@ -203,7 +203,7 @@ record StackEndpoints(
   }
 
   private DeployStackResult rollback(ApiRequest apiRequest) throws InterruptedException {
-    StackName name = apiRequest.path(ApiParameters.STACK);
+    StackName name = apiRequest.path(STACK);
     DeployStackResult change = new StackUpdater(context, name).rollback(apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_ROLLED_BACK, "rolled back");
     updateTracing(apiRequest);
@@ -211,12 +211,12 @@ record StackEndpoints(
   }
 
   private StackHistoryView historyView(ApiRequest apiRequest) {
-    return new StackHistoryView(context, apiRequest.path(ApiParameters.STACK));
+    return new StackHistoryView(context, apiRequest.path(STACK));
   }
 
   private DeployStackResult scale(ApiRequest apiRequest, ScaleStackRequest request)
       throws InterruptedException {
-    StackName name = apiRequest.path(ApiParameters.STACK);
+    StackName name = apiRequest.path(STACK);
     DeployStackResult change = new ServiceOverrider(context, name).scale(request, apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_SCALED, "scaled");
     return change;
@@ -224,7 +224,7 @@ record StackEndpoints(
 
   private DeployStackResult restart(ApiRequest apiRequest, RestartStackRequest request)
       throws InterruptedException {
-    StackName name = apiRequest.path(ApiParameters.STACK);
+    StackName name = apiRequest.path(STACK);
     DeployStackResult change = new ServiceOverrider(context, name).restart(request, apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_RESTARTED, "restarted");
     return change;
@@ -239,7 +239,7 @@ record StackEndpoints(
   private DeployStackResult startOrStop(
       ApiRequest apiRequest, EventType type, String verb, Operation operation)
       throws InterruptedException {
-    StackName name = apiRequest.path(ApiParameters.STACK);
+    StackName name = apiRequest.path(STACK);
     DeployStackResult change =
         operation.apply(new StackStartStop(context, new StackUpdater(context, name)), apiRequest);
     recordEvent(apiRequest, change, type, verb);
@@ -248,7 +248,7 @@ record StackEndpoints(
   }
 
   private DeployStackResult remove(ApiRequest apiRequest) throws InterruptedException {
-    StackName name = apiRequest.path(ApiParameters.STACK);
+    StackName name = apiRequest.path(STACK);
     DeployStackResult change = new StackUpdater(context, name).remove(apiRequest);
     recordEvent(apiRequest, change, EventType.STACK_REMOVED, "removed");
     updateTracing(apiRequest);
@@ -256,15 +256,14 @@ record StackEndpoints(
   }
 
   private void updateTracing(ApiRequest apiRequest) throws InterruptedException {
-    if (apiRequest.path(ApiParameters.STACK).equals(StackCatalogue.TRACING_STACK)
-        && !apiRequest.isDryRun()) {
+    if (apiRequest.path(STACK).equals(StackCatalogue.TRACING_STACK) && !apiRequest.isDryRun()) {
       SpecStackDeployer.updateTracing(context, context.attribution(apiRequest));
     }
   }
 
   private void recordEvent(
       ApiRequest apiRequest, DeployStackResult change, EventType type, String verb) {
-    StackName name = apiRequest.path(ApiParameters.STACK);
+    StackName name = apiRequest.path(STACK);
     List<String> names = new ArrayList<>();
     for (var service : change.services()) {
       names.add(service.name() + " " + StackListBuilder.describe(service.kind()));

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.api;
 
+import static org.personalcontainers.core.api.ApiParameters.LOG_AFTER;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,12 +46,9 @@ record StackLogEndpoints(ApiContext context) {
             .toList();
     StackLogs logs =
         created.isEmpty()
-            ? new StackLogs(
-                List.of(), apiRequest.query(ApiParameters.LOG_AFTER).orElse(""), List.of())
+            ? new StackLogs(List.of(), apiRequest.query(LOG_AFTER).orElse(""), List.of())
             : fetch(view.input(), stack, created, apiRequest);
-    return apiRequest.query(ApiParameters.LOG_AFTER).isPresent()
-        ? logs
-        : withEmptyLogNotices(logs, services);
+    return apiRequest.query(LOG_AFTER).isPresent() ? logs : withEmptyLogNotices(logs, services);
   }
 
   private static StackList.Stack stack(StackListBuilder view, ApiRequest apiRequest) {
@@ -109,7 +108,7 @@ record StackLogEndpoints(ApiContext context) {
             .with(AgentEndpoints.SERVICES, names)
             .withOptional(ApiParameters.LOG_TAIL, apiRequest.query(ApiParameters.LOG_TAIL))
             .withOptional(ApiParameters.LOG_SINCE, apiRequest.query(ApiParameters.LOG_SINCE))
-            .withOptional(ApiParameters.LOG_AFTER, apiRequest.query(ApiParameters.LOG_AFTER))
+            .withOptional(LOG_AFTER, apiRequest.query(LOG_AFTER))
             .withOptional(ApiParameters.LOG_FAILED, apiRequest.query(ApiParameters.LOG_FAILED))
             .withOptional(ApiParameters.WAIT, apiRequest.query(ApiParameters.WAIT));
     return context.askSwarmManager(input, call, "read container logs");

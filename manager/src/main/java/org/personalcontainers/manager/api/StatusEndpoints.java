@@ -83,11 +83,7 @@ record StatusEndpoints(
         state.ledger().cluster(),
         state.epoch(),
         state.ledger().revision(),
-        leader());
-  }
-
-  private Optional<NodeName> leader() {
-    return context.leader(self);
+        context.leader(self));
   }
 
   static Duration waitTimeout(ApiRequest apiRequest) {
@@ -102,7 +98,8 @@ record StatusEndpoints(
     while (true) {
       long changes = context.cluster().changes();
       ClusterSnapshot snapshot = watching ? monitor().snapshot() : monitor().verifiedSnapshot();
-      ClusterStatus status = new StatusView(context.cluster(), self).of(snapshot, leader());
+      ClusterStatus status =
+          new StatusView(context.cluster(), self).of(snapshot, context.leader(self));
       long left = end - System.nanoTime();
       if (!status.hash().equals(knownHash) || left <= 0) {
         return withHealth(status, snapshot, watching);
@@ -220,7 +217,7 @@ record StatusEndpoints(
   }
 
   private NetworkList networks(ApiRequest apiRequest) {
-    return new NetworkView(planningInput()).all();
+    return new NetworkView(context.snapshot().input()).all();
   }
 
   private VolumeList volumes(ApiRequest apiRequest) {
@@ -256,9 +253,5 @@ record StatusEndpoints(
             .toList(),
         snapshot.ageSeconds(),
         named);
-  }
-
-  private PlanningInput planningInput() {
-    return context.snapshot().input();
   }
 }

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.api;
 
+import static org.personalcontainers.core.api.ApiParameters.STACK;
+
 import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
@@ -14,20 +16,16 @@ record WorkloadEndpoints(ApiContext context, StackTaskLookup tasks) {
     PushedImages images = new PushedImages(context);
     JobController jobs = new JobController(context);
     return List.of(
-        ApiRoute.of(
-            ApiEndpoints.LIST_STACK_TASKS,
-            request -> tasks.list(request.path(ApiParameters.STACK))),
+        ApiRoute.of(ApiEndpoints.LIST_STACK_TASKS, request -> tasks.list(request.path(STACK))),
         ApiRoute.of(
             ApiEndpoints.LIST_NODE_TASKS, request -> tasks.list(request.path(ApiParameters.NODE))),
         ApiRoute.of(ApiEndpoints.LIST_IMAGES, _ -> images.list()),
         ApiRoute.of(ApiEndpoints.PUSH_IMAGE, (request, image) -> images.push(request, image)),
         ApiRoute.of(ApiEndpoints.PUSH_IMAGE_CHUNK, (_, chunk) -> images.push(chunk)),
         ApiRoute.of(ApiEndpoints.PRUNE_IMAGES, request -> images.prune(request)),
-        ApiRoute.of(
-            ApiEndpoints.LIST_JOBS, request -> jobs.list(request.path(ApiParameters.STACK))),
+        ApiRoute.of(ApiEndpoints.LIST_JOBS, request -> jobs.list(request.path(STACK))),
         ApiRoute.of(
             ApiEndpoints.RUN_JOB,
-            (request, body) ->
-                jobs.start(request, request.path(ApiParameters.STACK), body.service())));
+            (request, body) -> jobs.start(request, request.path(STACK), body.service())));
   }
 }

@@ -39,6 +39,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.RaftRole.NoLeader;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.store.encryption.EncryptionKeyId;
@@ -122,9 +123,7 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
 
   @Override
   public RaftRole raftRole() {
-    return runtime
-        .map(running -> running.cluster().raftRole())
-        .orElseGet(() -> new RaftRole.NoLeader(0));
+    return runtime.map(running -> running.cluster().raftRole()).orElseGet(() -> new NoLeader(0));
   }
 
   @Override
@@ -240,7 +239,7 @@ final class ClusterLifecycle implements ClusterAccess, JoinStore, AutoCloseable 
         switch (raftRole()) {
           case RaftRole.Leader _ -> Optional.of(identity.node());
           case RaftRole.Follower(MemberId member, _) -> Optional.of(member.node());
-          case RaftRole.NoLeader _ -> Optional.empty();
+          case NoLeader _ -> Optional.empty();
         };
     boolean damaged = stores.hasDamagedLog();
     Optional<StateVersion> newest =

@@ -1,5 +1,7 @@
 package org.personalcontainers.gluster.host;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -25,6 +27,7 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.BrickFileReport;
+import org.personalcontainers.core.status.BrickFileReport.ChangeType;
 import org.personalcontainers.core.status.BrickFileReport.Copy;
 import org.personalcontainers.core.status.Gfid;
 import org.personalcontainers.core.status.VolumeFilePath;
@@ -36,11 +39,8 @@ public final class BrickFileReader {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
   private static final int MAX_ENTRIES = 2000;
   private static final String PENDING = "trusted.afr.";
-  private static final List<BrickFileReport.ChangeType> COUNTERS =
-      List.of(
-          BrickFileReport.ChangeType.DATA,
-          BrickFileReport.ChangeType.METADATA,
-          BrickFileReport.ChangeType.ENTRY);
+  private static final List<ChangeType> COUNTERS =
+      List.of(ChangeType.DATA, ChangeType.METADATA, ChangeType.ENTRY);
   private static final List<String> GETFATTR =
       List.of(
           "getfattr",
@@ -129,9 +129,7 @@ public final class BrickFileReader {
     Map<String, Deque<Map<String, String>>> xattrs = parse(getfattr(paths));
     for (int i = 0; i < targets.size(); i++) {
       Map<String, String> values =
-          xattrs
-              .getOrDefault(new String(paths.get(i), StandardCharsets.UTF_8), new ArrayDeque<>())
-              .poll();
+          xattrs.getOrDefault(new String(paths.get(i), UTF_8), new ArrayDeque<>()).poll();
       try {
         if (values != null && values.containsKey("trusted.gfid")) {
           copies.add(copy(targets.get(i), values));
@@ -170,9 +168,8 @@ public final class BrickFileReader {
 
   /** In getfattr's output, a backslash always starts an octal escape. */
   private static String unescape(String name) {
-    String bytes = new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-    return new String(
-        bytes.translateEscapes().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    String bytes = new String(name.getBytes(UTF_8), StandardCharsets.ISO_8859_1);
+    return new String(bytes.translateEscapes().getBytes(StandardCharsets.ISO_8859_1), UTF_8);
   }
 
   private Copy copy(Target target, Map<String, String> xattrs) throws IOException {
@@ -184,7 +181,7 @@ public final class BrickFileReader {
     List<BrickFileReport.Outdated> outdated = new ArrayList<>();
     xattrs.forEach(
         (name, counters) -> {
-          for (BrickFileReport.ChangeType type : COUNTERS) {
+          for (ChangeType type : COUNTERS) {
             if (name.startsWith(PENDING)
                 && !counters.startsWith("00000000", 8 * COUNTERS.indexOf(type))) {
               outdated.add(new BrickFileReport.Outdated(name.substring(PENDING.length()), type));

@@ -138,8 +138,7 @@ final class BrickProbe {
     if (size > 0 && indexSize == 0) {
       observe.run();
     }
-    boolean canHeal =
-        !volume.hasSelfHealOffline() && volume.bricks().stream().allMatch(Brick::isOnline);
+    boolean canHeal = !volume.hasSelfHealOffline() && volume.allBricksOnline();
     boolean progressed =
         !gone.isEmpty() || size < indexSize || heals.activity(volume.name()).healing();
     if (indexSize == 0 || !canHeal || progressed) {

@@ -1,10 +1,11 @@
 package org.personalcontainers.gluster.host;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.PeerId;
@@ -38,26 +39,21 @@ record BrickProcesses(
   private static <T> Map<String, T> perVolume(
       List<XmlElement> volumes, Function<XmlElement, T> parser) {
     return volumes.stream()
-        .collect(
-            Collectors.toMap(
-                volume -> volume.requiredText("volName"), parser, (first, second) -> first));
+        .collect(toMap(volume -> volume.requiredText("volName"), parser, (first, second) -> first));
   }
 
   private static Map<GlusterVolumeInfo.BrickAddress, ProcessStatus> bricksIn(XmlElement volume) {
     return volume.all("node").stream()
         .filter(BrickProcesses::isBrick)
         .collect(
-            Collectors.toMap(
-                BrickProcesses::location, BrickProcesses::process, (first, second) -> first));
+            toMap(BrickProcesses::location, BrickProcesses::process, (first, second) -> first));
   }
 
   /** There is one per responding member, and none for a volume without replicas. */
   private static Map<PeerId, ProcessStatus> selfHealDaemonsIn(XmlElement volume) {
     return volume.all("node").stream()
         .filter(BrickProcesses::isSelfHealDaemon)
-        .collect(
-            Collectors.toMap(
-                BrickProcesses::host, BrickProcesses::process, (first, second) -> first));
+        .collect(toMap(BrickProcesses::host, BrickProcesses::process, (first, second) -> first));
   }
 
   /** Other daemons are in the same list, with a host name instead of the path. */

@@ -1,9 +1,10 @@
 package org.personalcontainers.gluster.host;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -60,10 +61,7 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
     for (Map.Entry<Path, Path> copy : copies.entrySet()) {
       createParents(copy.getKey(), partial);
       Files.copy(
-          copy.getValue(),
-          copy.getKey(),
-          StandardCopyOption.COPY_ATTRIBUTES,
-          LinkOption.NOFOLLOW_LINKS);
+          copy.getValue(), copy.getKey(), StandardCopyOption.COPY_ATTRIBUTES, NOFOLLOW_LINKS);
       done += size(copy.getKey());
       progress.accept(done, total);
     }
@@ -84,12 +82,12 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
     Map<Path, Path> copies = new TreeMap<>();
     for (SplitBrainChoice file : job.files()) {
       Path located = handles.locate(file.gfid());
-      if (!Files.exists(located, LinkOption.NOFOLLOW_LINKS)) {
+      if (!Files.exists(located, NOFOLLOW_LINKS)) {
         throw new IOException(file.path() + " is no longer in " + job.brick());
       }
       Path source = file.byName() ? RawPaths.resolve(located, file.path().name()) : located;
       Path target = RawPaths.resolve(directory, file.path());
-      if (!Files.notExists(source, LinkOption.NOFOLLOW_LINKS)) {
+      if (!Files.notExists(source, NOFOLLOW_LINKS)) {
         try (Stream<Path> tree = Files.walk(source, file.byName() ? Integer.MAX_VALUE : 0)) {
           tree.forEach(
               entry ->
@@ -109,7 +107,7 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
   }
 
   private static long size(Path file) throws IOException {
-    return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).size();
+    return Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS).size();
   }
 
   /** Does not follow a symbolic link that was saved earlier. */
@@ -117,7 +115,7 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
     Path parent = file.getParent();
     if (parent != null && !file.equals(top)) {
       createParents(parent, top);
-      if (!Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)) {
+      if (!Files.isDirectory(parent, NOFOLLOW_LINKS)) {
         Files.createDirectory(parent);
       }
     }

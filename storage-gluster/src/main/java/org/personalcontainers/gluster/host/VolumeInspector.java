@@ -21,6 +21,7 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.gluster.host.BrickProcesses.ProcessStatus;
 
 /** Reads the pool and the volumes from the local glusterd. */
 final class VolumeInspector {
@@ -83,7 +84,7 @@ final class VolumeInspector {
    */
   private record CachedHealCount(
       GlusterVolumeInfo info,
-      Map<GlusterVolumeInfo.BrickAddress, BrickProcesses.ProcessStatus> bricks,
+      Map<GlusterVolumeInfo.BrickAddress, ProcessStatus> bricks,
       CachedFact<Integer> pending) {}
 
   Fact<GlusterPool> pool() {
@@ -236,8 +237,7 @@ final class VolumeInspector {
 
   /** A cached count is discarded when a brick process changes or a command runs. */
   private Supplier<Fact<Integer>> pendingHeals(GlusterVolumeInfo info, BrickProcesses processes) {
-    Map<GlusterVolumeInfo.BrickAddress, BrickProcesses.ProcessStatus> brickProcesses =
-        processes.of(info);
+    Map<GlusterVolumeInfo.BrickAddress, ProcessStatus> brickProcesses = processes.of(info);
     CachedHealCount cached =
         cachedHealCounts.compute(
             info.name(),
@@ -276,8 +276,7 @@ final class VolumeInspector {
    * Does not query while a brick's node is unreachable: each query would wait ten seconds, and that
    * brick's state would still be unknown.
    */
-  private Fact<Integer> pendingHeals(
-      GlusterVolumeInfo info, Collection<BrickProcesses.ProcessStatus> bricks) {
+  private Fact<Integer> pendingHeals(GlusterVolumeInfo info, Collection<ProcessStatus> bricks) {
     if (!info.isStarted()) {
       return Fact.unknown("volume " + info.name() + " is not started");
     }

@@ -14,7 +14,6 @@ import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectorySpace;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
@@ -172,7 +171,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   }
 
   private void add(BrickLocation location) {
-    steps.progress("adding brick " + BrickSet.describe(List.of(location)), 0, 0);
+    steps.progress("adding brick " + BrickLocation.describe(List.of(location)), 0, 0);
     boolean arbiter = bricks.missingReplicas().isEmpty();
     if (!bricks.layout().wants(location, arbiter) || !nextNodes().contains(location.node())) {
       if (bricks.confirmsNoChangeBy(firstNode())) {
@@ -215,7 +214,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
         reason ->
             steps.fail(
                 "not enough space for brick %s: %s"
-                    .formatted(BrickSet.describe(List.of(location)), reason)));
+                    .formatted(BrickLocation.describe(List.of(location)), reason)));
     return shortage.isEmpty();
   }
 
@@ -262,7 +261,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   private void verify() {
     List<BrickLocation> added = bricks.changes().unverified();
     if (!isHealthy() || !bricks.allConfirm(BrickChangePlanner::isHealed)) {
-      steps.progress("copying files to " + BrickSet.describe(added) + pendingFiles(), 0, 0);
+      steps.progress("copying files to " + BrickLocation.describe(added) + pendingFiles(), 0, 0);
       return;
     }
 
@@ -285,7 +284,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   }
 
   private static boolean isHealed(GlusterVolume report) {
-    return report.pendingHeals().equals(Fact.known(0));
+    return report.isHealed();
   }
 
   /**
@@ -296,7 +295,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
    *     change
    */
   private void remove(List<BrickLocation> removed, boolean keepsCopies) {
-    steps.progress("removing " + BrickSet.describe(removed), 0, 0);
+    steps.progress("removing " + BrickLocation.describe(removed), 0, 0);
     List<BrickLocation> remaining =
         bricks.created().bricks().stream().filter(b -> !removed.contains(b)).toList();
     if (remaining.isEmpty() || !areUsable(remaining) || !canRunOn(remaining.getFirst().node())) {
@@ -347,7 +346,9 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     down.ifPresent(
         brick ->
             steps.waitFor(
-                "brick " + BrickSet.describe(List.of(brick)) + " to be online, or to be replaced"));
+                "brick "
+                    + BrickLocation.describe(List.of(brick))
+                    + " to be online, or to be replaced"));
     return down.isEmpty();
   }
 

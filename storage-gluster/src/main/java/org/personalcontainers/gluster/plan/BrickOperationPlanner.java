@@ -7,6 +7,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.ReplaceNode;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.OperationSteps;
@@ -36,7 +37,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
   void planRunning(List<VolumeContext> volumes) {
     for (Operation operation : input.ledger().operations().running()) {
       OperationSteps steps = new OperationSteps(operation, input, builder);
-      if (operation.task() instanceof OperationTask.ReplaceNode task) {
+      if (operation.task() instanceof ReplaceNode task) {
         replaceNode(steps, task, volumes);
       } else if (operation.task() instanceof OperationTask.ChangeBricks task) {
         volumes.stream()
@@ -86,7 +87,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     return input.ledger().operations().running().stream()
         .anyMatch(
             operation ->
-                operation.task() instanceof OperationTask.ReplaceNode task
+                operation.task() instanceof ReplaceNode task
                     && !task.bricks().isEmpty()
                     && bricks.layout().nodes().contains(task.newNode()));
   }
@@ -96,7 +97,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
       return Optional.of(
           new Reason.NeedsOperator(
               "the volume has the bricks "
-                  + BrickSet.describe(bricks.created().bricks())
+                  + BrickLocation.describe(bricks.created().bricks())
                   + ", but cluster.yml selects local storage",
               "set storage: {driver: gluster} in cluster.yml"));
     }
@@ -128,7 +129,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
           "volume %s now uses %s%s"
               .formatted(
                   task.name(),
-                  BrickSet.describe(current),
+                  BrickLocation.describe(current),
                   keptDirectories(
                       task.before().stream().filter(b -> !current.contains(b)).toList())));
     }
@@ -138,12 +139,11 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     return bricks.isEmpty()
         ? ""
         : "; these directories are no longer used and were not deleted: "
-            + BrickSet.describe(bricks);
+            + BrickLocation.describe(bricks);
   }
 
   /** Removes the old node from the cluster once it is in no volume and not in the pool. */
-  private void replaceNode(
-      OperationSteps steps, OperationTask.ReplaceNode task, List<VolumeContext> volumes) {
+  private void replaceNode(OperationSteps steps, ReplaceNode task, List<VolumeContext> volumes) {
     NodeName old = task.oldNode();
     if (!input.spec().nodes().containsKey(task.newNode())) {
       steps.fail("node " + task.newNode() + " is no longer in cluster.yml");
@@ -165,7 +165,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     }
   }
 
-  private void removeOldNode(OperationSteps steps, OperationTask.ReplaceNode task) {
+  private void removeOldNode(OperationSteps steps, ReplaceNode task) {
     NodeName old = task.oldNode();
     String result =
         "replaced node " + old + " with " + task.newNode() + keptDirectories(task.bricks());
@@ -185,8 +185,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
   }
 
   /** Works on one volume at a time. Returns true when all are done. */
-  private boolean moveBricks(
-      OperationSteps steps, OperationTask.ReplaceNode task, List<VolumeContext> volumes) {
+  private boolean moveBricks(OperationSteps steps, ReplaceNode task, List<VolumeContext> volumes) {
     for (VolumeContext context : volumes) {
       if (task.bricks().isEmpty()
           || !BrickNodeSelector.of(input, context.spec()).contains(task.newNode())) {

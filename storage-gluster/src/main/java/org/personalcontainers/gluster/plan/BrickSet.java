@@ -3,7 +3,6 @@ package org.personalcontainers.gluster.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.BrickChanges;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -189,11 +188,5 @@ record BrickSet(
     return removed
         ? Optional.of(new LedgerEntry.BricksRemoved(actual.name(), gone))
         : Optional.empty();
-  }
-
-  static String describe(List<BrickLocation> bricks) {
-    return bricks.stream()
-        .map(brick -> brick.node() + ":" + brick.path())
-        .collect(Collectors.joining(", "));
   }
 }

@@ -1,11 +1,12 @@
 package org.personalcontainers.gluster.plan;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -121,9 +122,7 @@ record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation
   }
 
   private String locations() {
-    return bricks.stream()
-        .map(brick -> brick.node() + ":" + brick.path())
-        .collect(Collectors.joining(", "));
+    return bricks.stream().map(brick -> brick.node() + ":" + brick.path()).collect(joining(", "));
   }
 
   private static List<Integer> differing(List<Integer> buckets, List<BrickChecksums> results) {
@@ -144,7 +143,7 @@ record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation
             .distinct()
             .filter(path -> listings.stream().map(files -> files.get(path)).distinct().count() > 1)
             .limit(MAX_EXAMPLES)
-            .collect(Collectors.joining(", "));
+            .collect(joining(", "));
     return "the files in %s differ%s; nothing was deleted; write those files again through %s, or check the disks for errors"
         .formatted(
             locations(), examples.isEmpty() ? "" : ", for example " + examples, volume.mount());

@@ -55,10 +55,8 @@ public final class LocalVolumePlanner implements ResourcePlanner {
       for (NodeName node : context.input().spec().nodes().keySet()) {
         Optional<NodeStatus> status = context.input().status(node);
         if (status.isEmpty()) {
-          builder.addWaiting(
-              context.subject(),
-              node,
-              new Reason.Unreachable("cannot check the volume's directory"));
+          var reason = new Reason.Unreachable("cannot check the volume's directory");
+          builder.addWaiting(context.subject(), node, reason);
         } else {
           plan(status.get());
         }

@@ -15,11 +15,13 @@ import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.DeferredChange.Reason.Prerequisite;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
@@ -90,16 +92,14 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
     Optional<GlusterVolume> actual =
         context.observed().filter(volume -> volume.id().equals(created.id()));
     if (actual.isEmpty() || actual.get().state() != GlusterVolume.State.STARTED) {
-      return Optional.of(new Reason.Prerequisite("the volume to be started"));
+      return Optional.of(new Prerequisite("the volume to be started"));
     }
     List<Brick> bricks = actual.get().bricks();
     long serving = bricks.stream().filter(brick -> isServing(context, created, brick)).count();
     String message =
         "a majority of the volume's bricks: only %s of %s are online with their disk mounted"
             .formatted(serving, bricks.size());
-    return serving > bricks.size() / 2
-        ? Optional.empty()
-        : Optional.of(new Reason.Prerequisite(message));
+    return serving > bricks.size() / 2 ? Optional.empty() : Optional.of(new Prerequisite(message));
   }
 
   /**
@@ -222,12 +222,10 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
   private static Optional<Reason> awaitRecovery(VolumeSpec volume, MountStatus mount) {
     return switch (mount.health()) {
       case SLOW ->
-          Optional.of(
-              new Reason.Prerequisite("the slow mount at " + volume.mount() + " to respond"));
+          Optional.of(new Prerequisite("the slow mount at " + volume.mount() + " to respond"));
       case DISCONNECTED ->
           Optional.of(
-              new Reason.Prerequisite(
-                  "the mount at " + volume.mount() + " to reconnect to its bricks"));
+              new Prerequisite("the mount at " + volume.mount() + " to reconnect to its bricks"));
       case RESPONSIVE, DEAD -> Optional.empty();
     };
   }
@@ -266,30 +264,21 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
   /** Takes over the mounts of a volume that were made by hand. */
   private record AdoptedMountPlanner(VolumeContext context, PlanBuilder builder) {
     void plan(List<NodeName> servers) {
-      VolumeSpec volume = context.spec();
-      for (NodeName node : context.input().spec().nodes().keySet()) {
-        context
-            .input()
-            .known(node, NodeStatus::mounts)
-            .map(mounts -> mounts.get(volume.mount()))
-            .filter(
-                mount ->
-                    mount.source().equals(new MountStatus.Source.Volume(volume.name()))
-                        && mount.isResponsive())
-            .flatMap(MountStatus::adoption)
-            .ifPresent(
-                adoption -> {
-                  switch (adoption) {
-                    case UNMANAGED ->
-                        builder.add(
-                            context.subject(),
-                            new StorageStep.AdoptMount(
-                                node, volume.name(), volume.mount(), servers));
-                    case UNIT_INSTALLED ->
-                        complete(
-                            new StorageStep.CompleteAdoption(node, volume.name(), volume.mount()));
-                  }
-                });
+      VolumeName volume = context.spec().name();
+      HostPath path = context.spec().mount();
+      var source = new MountStatus.Source.Volume(volume);
+      PlanningInput input = context.input();
+      for (NodeName node : input.spec().nodes().keySet()) {
+        var mount = input.known(node, NodeStatus::mounts).map(all -> all.get(path)).orElse(null);
+        if (mount != null && mount.source().equals(source) && mount.isResponsive()) {
+          switch (mount.adoption().orElse(null)) {
+            case null -> {}
+            case UNMANAGED ->
+                builder.add(
+                    context.subject(), new StorageStep.AdoptMount(node, volume, path, servers));
+            case UNIT_INSTALLED -> complete(new StorageStep.CompleteAdoption(node, volume, path));
+          }
+        }
       }
     }
 
@@ -298,10 +287,8 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
       Ledger ledger = context.input().ledger();
       if (ledger.approvals().contains(ApprovalIds.idFor(step, ledger.revision()))
           && !canRestartBrick()) {
-        builder.addWaiting(
-            context.subject(),
-            step.node(),
-            new DeferredChange.Reason.Prerequisite("all bricks to be online and healed"));
+        var reason = new DeferredChange.Reason.Prerequisite("all bricks to be online and healed");
+        builder.addWaiting(context.subject(), step.node(), reason);
       } else {
         builder.add(context.subject(), step);
       }
@@ -311,16 +298,8 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
     private boolean canRestartBrick() {
       return !context.isGlusterdRestartPending()
           && context.pool().members().stream()
-              .allMatch(
-                  member ->
-                      context
-                          .pool()
-                          .volume(member, context.spec().name())
-                          .filter(
-                              volume ->
-                                  volume.pendingHeals().equals(Fact.known(0))
-                                      && volume.bricks().stream().allMatch(Brick::isOnline))
-                          .isPresent());
+              .map(member -> context.pool().volume(member, context.spec().name()).orElse(null))
+              .allMatch(volume -> volume != null && volume.isHealed() && volume.allBricksOnline());
     }
   }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -376,14 +375,11 @@ final class PeeringPlanner {
           && hasOnlyClusterPeers(nodeView.get())
           && volumes.filter(known -> poolHasVolumes(node, known)).isPresent()) {
         PeerId self = nodeView.get().self();
-        builder.add(subject, new StorageStep.ResetPeer(node, self, names(volumes.get())));
+        builder.add(
+            subject, new StorageStep.ResetPeer(node, self, new TreeSet<>(volumes.get().keySet())));
       } else {
         builder.addWaiting(subject, node, fallback);
       }
-    }
-
-    private static SortedSet<VolumeName> names(SortedMap<VolumeName, GlusterVolume> volumes) {
-      return new TreeSet<>(volumes.keySet());
     }
 
     /**

@@ -260,11 +260,9 @@ final class PoolView {
       return Optional.of("glusterd on " + member + " to respond");
     }
     long up = 1 + connected(pool.get());
+    var ledger = input.ledger();
     long size =
-        1
-            + pool.get().peers().keySet().stream()
-                .filter(id -> !input.ledger().isLostPeer(id))
-                .count();
+        1 + pool.get().peers().keySet().stream().filter(id -> !ledger.isLostPeer(id)).count();
     return up > size / 2
         ? Optional.empty()
         : Optional.of(
@@ -283,14 +281,10 @@ final class PoolView {
     input.ledger().volumes().values().stream()
         .filter(VolumeRecord.Created.class::isInstance)
         .flatMap(volumeRecord -> ((VolumeRecord.Created) volumeRecord).bricks().stream())
-        .flatMap(brick -> Optional.ofNullable(peer(brick.node())).stream())
+        .flatMap(brick -> Optional.ofNullable(input.ledger().peers().get(brick.node())).stream())
         .forEach(all::add);
     all.removeIf(input.ledger()::isLostPeer);
     return 2 * (1 + connected(known)) <= all.size();
-  }
-
-  private @Nullable PeerId peer(NodeName node) {
-    return input.ledger().peers().get(node);
   }
 
   /** Returns the volume as the coordinator reports it. */

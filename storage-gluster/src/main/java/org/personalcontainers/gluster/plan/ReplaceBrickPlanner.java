@@ -11,11 +11,11 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.StorageStep.ReplaceBrick;
 import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
@@ -91,12 +91,8 @@ final class ReplaceBrickPlanner {
             () -> propose(lost, newBrick, actual));
   }
 
-  private void awaitDisk(BrickLocation newBrick, HostPath disk) {
-    context.waitForDisk(builder, newBrick.node(), disk);
-  }
-
   private void propose(BrickLocation lost, BrickLocation newBrick, GlusterVolume actual) {
-    StorageStep.ReplaceBrick step = step(lost, newBrick, actual);
+    ReplaceBrick step = step(lost, newBrick, actual);
     if (step.impact() == Impact.SAFE || isApproved(step)) {
       VolumeRecord.BrickReplacement replacement = new VolumeRecord.BrickReplacement(lost, newBrick);
       builder.add(
@@ -130,7 +126,8 @@ final class ReplaceBrickPlanner {
       case DirectoryState.Unknown(String reason) ->
           builder.addWaiting(
               context.subject(), replacement.newBrick().node(), new Reason.Unknown(reason));
-      case DirectoryState.DiskMissing(HostPath disk) -> awaitDisk(replacement.newBrick(), disk);
+      case DirectoryState.DiskMissing(HostPath disk) ->
+          context.waitForDisk(builder, replacement.newBrick().node(), disk);
     }
   }
 
@@ -153,8 +150,7 @@ final class ReplaceBrickPlanner {
   }
 
   private boolean isReplacement(Step step) {
-    return step instanceof StorageStep.ReplaceBrick replace
-        && replace.volume().equals(context.spec().name());
+    return step instanceof ReplaceBrick replace && replace.volume().equals(context.spec().name());
   }
 
   private boolean isDone(VolumeRecord.BrickReplacement replacement, GlusterVolume actual) {
@@ -246,7 +242,7 @@ final class ReplaceBrickPlanner {
             .filter(brick -> !context.isAt(brick, replacement.oldBrick()))
             .toList();
     long up = others.stream().filter(Brick::isOnline).count();
-    boolean healed = actual.pendingHeals().equals(Fact.known(0));
+    boolean healed = actual.isHealed();
     if (others.isEmpty()) {
       return Optional.of(new Reason.Unsafe(List.of("this is the volume's only brick")));
     }
@@ -262,11 +258,10 @@ final class ReplaceBrickPlanner {
    * The new brick's node runs the command, so that the approval ID does not depend on the
    * coordinator.
    */
-  private StorageStep.ReplaceBrick step(
-      BrickLocation old, BrickLocation newBrick, GlusterVolume actual) {
+  private ReplaceBrick step(BrickLocation old, BrickLocation newBrick, GlusterVolume actual) {
     Loss loss =
         context.isBlank(old) && old.node().equals(newBrick.node()) ? Loss.NONE : Loss.REPLICA;
-    return new StorageStep.ReplaceBrick(
+    return new ReplaceBrick(
         newBrick.node(),
         actual.name(),
         actual.id(),
@@ -277,11 +272,8 @@ final class ReplaceBrickPlanner {
   }
 
   private boolean isApproved(StorageStep step) {
-    return context
-        .input()
-        .ledger()
-        .approvals()
-        .contains(ApprovalIds.idFor(step, context.input().ledger().revision()));
+    var ledger = context.input().ledger();
+    return ledger.approvals().contains(ApprovalIds.idFor(step, ledger.revision()));
   }
 
   /** A reused disk can contain bricks that are not in the ledger. */

@@ -1,5 +1,7 @@
 package org.personalcontainers.gluster.plan;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -7,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -117,7 +118,8 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
       steps.fail("node " + task.source() + " no longer has the volume's directory");
       return;
     }
-    steps.progress("creating a Gluster volume from " + BrickSet.describe(List.of(directory)), 0, 0);
+    steps.progress(
+        "creating a Gluster volume from " + BrickLocation.describe(List.of(directory)), 0, 0);
     Optional<String> blocker = findBlocker(directory);
     Optional<GlusterVolume> actual = context.pool().volume(task.source(), task.name());
     if (blocker.isPresent()) {
@@ -171,11 +173,8 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
     if (mount(task.source()).filter(MountStatus::isResponsive).isEmpty()) {
       steps.progress(phase, 0, 0);
     } else {
-      steps.awaitJob(
-          phase,
-          task.source(),
-          INDEX_JOB,
-          new BackgroundJob.LookUpFiles(task.name(), created.bricks().getFirst().path()));
+      var job = new BackgroundJob.LookUpFiles(task.name(), created.bricks().getFirst().path());
+      steps.awaitJob(phase, task.source(), INDEX_JOB, job);
     }
   }
 
@@ -283,13 +282,11 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
         task.directories().entrySet().stream()
             .filter(directory -> !directory.getKey().equals(task.source()))
             .map(directory -> directory.getKey() + ":" + directory.getValue())
-            .collect(Collectors.joining(", "));
+            .collect(joining(", "));
     return "volume %s is replicated on %s, and the checksums match%s"
         .formatted(
             task.name(),
-            created.bricks().stream()
-                .map(brick -> brick.node().value())
-                .collect(Collectors.joining(", ")),
+            created.bricks().stream().map(brick -> brick.node().value()).collect(joining(", ")),
             kept.isEmpty()
                 ? ""
                 : "; these directories are no longer used and were not deleted: " + kept);

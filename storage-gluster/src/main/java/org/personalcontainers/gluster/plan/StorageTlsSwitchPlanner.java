@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.LedgerEntry.StorageTlsChanged;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.SwitchStorageTls;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -34,7 +34,7 @@ import org.personalcontainers.core.step.WriteLedger;
 record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
   void plan() {
     for (Operation operation : input.ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.SwitchStorageTls(boolean enabled)) {
+      if (operation.task() instanceof SwitchStorageTls(boolean enabled)) {
         run(new OperationSteps(operation, input, builder), enabled);
         return;
       }
@@ -49,8 +49,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
 
   private void start(boolean enabled) {
     if (!StorageTlsPlanner.hasVolumes(input)) {
-      builder.add(
-          StorageTlsPlanner.SUBJECT, new WriteLedger(new LedgerEntry.StorageTlsChanged(enabled)));
+      builder.add(StorageTlsPlanner.SUBJECT, new WriteLedger(new StorageTlsChanged(enabled)));
       return;
     }
     findBlocker(enabled)
@@ -58,10 +57,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
             reason -> builder.addWaiting(StorageTlsPlanner.SUBJECT, reason),
             () ->
                 OperationSteps.start(
-                    input,
-                    builder,
-                    StorageTlsPlanner.SUBJECT,
-                    new OperationTask.SwitchStorageTls(enabled)));
+                    input, builder, StorageTlsPlanner.SUBJECT, new SwitchStorageTls(enabled)));
   }
 
   private Optional<Reason> findBlocker(boolean enabled) {
@@ -102,7 +98,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
   private void run(OperationSteps steps, boolean enabled) {
     if (input.ledger().usesStorageTls() != enabled) {
       if (areServicesStopped(steps) && areOptionsSet(steps, enabled)) {
-        steps.add(new WriteLedger(new LedgerEntry.StorageTlsChanged(enabled)));
+        steps.add(new WriteLedger(new StorageTlsChanged(enabled)));
       }
       return;
     }

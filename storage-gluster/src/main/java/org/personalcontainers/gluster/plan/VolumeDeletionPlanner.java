@@ -103,12 +103,10 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
 
     /** A peer that missed the deletion restores the volume, so every peer must confirm it. */
     private boolean deleteInGluster() {
+      var peers = input.ledger().peers();
       Optional<Reason> unknown =
           input.spec().nodes().keySet().stream()
-              .filter(
-                  node ->
-                      !(record instanceof VolumeRecord.Local)
-                          && input.ledger().peers().containsKey(node))
+              .filter(node -> !(record instanceof VolumeRecord.Local) && peers.containsKey(node))
               .filter(node -> input.known(node, NodeStatus::volumes).isEmpty())
               .findFirst()
               .map(node -> new Reason.Unknown(node + " does not report its Gluster volumes"));

@@ -154,15 +154,14 @@ record VolumeRepairPlanner(
       // An adoption restarts every glusterd, which could leave the members with different options.
       builder.waitFor(context.subject(), "glusterd to be configured");
     } else if (!missing.isEmpty()) {
-      command(coordinator -> options(coordinator, actual, missing)).ifPresent(this::addCommand);
+      command(
+              coordinator ->
+                  new StorageStep.SetVolumeOptions(
+                      coordinator, actual.name(), actual.id(), missing))
+          .ifPresent(this::addCommand);
     } else {
       new VolumeStartPlanner(context, created, builder).plan(actual, this::addCommand);
     }
-  }
-
-  private static StorageStep options(
-      NodeName coordinator, GlusterVolume actual, SortedMap<String, String> missing) {
-    return new StorageStep.SetVolumeOptions(coordinator, actual.name(), actual.id(), missing);
   }
 
   private Optional<StorageStep> command(Function<NodeName, StorageStep> step) {
@@ -197,7 +196,7 @@ record VolumeRepairPlanner(
         && pending > 0
         && created.bricks().stream()
             .allMatch(location -> context.directoryAt(location) instanceof DirectoryState.InUse)
-        && actual.bricks().stream().allMatch(Brick::isOnline);
+        && actual.allBricksOnline();
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.personalcontainers.transport.enrollment;
 
-import java.nio.charset.StandardCharsets;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.util.HexFormat;
@@ -66,7 +67,7 @@ public final class EnrollmentCode {
   }
 
   private static String digest(String purpose, String text) {
-    return ContentHash.of((LABEL + purpose + "\n" + text).getBytes(StandardCharsets.UTF_8)).value();
+    return ContentHash.of((LABEL + purpose + "\n" + text).getBytes(UTF_8)).value();
   }
 
   /**
@@ -85,16 +86,14 @@ public final class EnrollmentCode {
   private static String proof(
       String verifier, String side, TlsChannelBinding connection, String data) {
     Mac mac = Digests.hmacSha256(HexFormat.of().parseHex(verifier));
-    mac.update((LABEL + side + "\n").getBytes(StandardCharsets.UTF_8));
+    mac.update((LABEL + side + "\n").getBytes(UTF_8));
     mac.update(connection.bytes());
-    return HexFormat.of().formatHex(mac.doFinal(data.getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(mac.doFinal(data.getBytes(UTF_8)));
   }
 
   /** Compares two proofs in constant time. */
   public static Match compare(String proof, String expected) {
-    boolean same =
-        MessageDigest.isEqual(
-            proof.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
+    boolean same = MessageDigest.isEqual(proof.getBytes(UTF_8), expected.getBytes(UTF_8));
     return same ? Match.SAME : Match.DIFFERENT;
   }
 

@@ -223,13 +223,8 @@ public final class BoundedHttpServer implements AutoCloseable {
       Predicate<RemotePeer> isMember,
       RequestHandler handler)
       throws IOException {
-    return tls(
-        address,
-        tls,
-        limits,
-        isMember,
-        new HandshakeRateLimiter(System::nanoTime, Thread::sleep),
-        handler);
+    var limiter = new HandshakeRateLimiter(System::nanoTime, Thread::sleep);
+    return tls(address, tls, limits, isMember, limiter, handler);
   }
 
   static BoundedHttpServer tls(

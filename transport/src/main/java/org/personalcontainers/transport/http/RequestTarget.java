@@ -1,12 +1,13 @@
 package org.personalcontainers.transport.http;
 
+import static java.util.stream.Collectors.joining;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.personalcontainers.core.api.ApiCall;
 
 /**
@@ -67,15 +68,11 @@ public record RequestTarget(String path, SortedMap<String, String> query) {
   @Override
   public String toString() {
     String encoded =
-        segments(path).stream()
-            .map(RequestTarget::encode)
-            .collect(Collectors.joining("/", "/", ""));
+        segments(path).stream().map(RequestTarget::encode).collect(joining("/", "/", ""));
     return query.isEmpty()
         ? encoded
         : encoded
-            + query.entrySet().stream()
-                .map(RequestTarget::encode)
-                .collect(Collectors.joining("&", "?", ""));
+            + query.entrySet().stream().map(RequestTarget::encode).collect(joining("&", "?", ""));
   }
 
   private static String encode(Map.Entry<String, String> pair) {

@@ -46,7 +46,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.image.RegistryHost;
-import org.personalcontainers.core.image.RegistryRequest;
+import org.personalcontainers.core.image.RegistryRequest.FindLatest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.image.RegistryResponse.Cause;
 import org.personalcontainers.core.spec.IpAddress;
@@ -77,7 +77,7 @@ public final class RegistryClient {
                   .build())
           .build();
 
-  private final RegistryRequest.FindLatest request;
+  private final FindLatest request;
   private final URI repository;
   private final Optional<SSLSocketFactory> tls;
   private Optional<String> authorization = Optional.empty();
@@ -93,8 +93,7 @@ public final class RegistryClient {
     }
   }
 
-  RegistryClient(
-      RegistryRequest.FindLatest request, String scheme, Optional<SSLSocketFactory> tls) {
+  RegistryClient(FindLatest request, String scheme, Optional<SSLSocketFactory> tls) {
     RegistryHost registry = request.image().registry();
     String host =
         registry.equals(RegistryHost.DOCKER_HUB) ? "registry-1.docker.io" : registry.value();
@@ -110,14 +109,12 @@ public final class RegistryClient {
    * @param root the node's root directory
    * @param info the response to {@code GET /info}
    */
-  public static RegistryResponse findLatest(
-      RegistryRequest.FindLatest request, Path root, JsonNode info) {
+  public static RegistryResponse findLatest(FindLatest request, Path root, JsonNode info) {
     return withTimeout(request, () -> tryBothSchemes(request, root, info));
   }
 
   /** Runs the requests within one timeout, and converts their errors. */
-  static RegistryResponse withTimeout(
-      RegistryRequest.FindLatest request, Callable<RegistryResponse> requests) {
+  static RegistryResponse withTimeout(FindLatest request, Callable<RegistryResponse> requests) {
     FutureTask<RegistryResponse> task = new FutureTask<>(requests);
     Thread.startVirtualThread(task);
     try {
@@ -135,8 +132,7 @@ public final class RegistryClient {
     }
   }
 
-  private static RegistryResponse tryBothSchemes(
-      RegistryRequest.FindLatest request, Path root, JsonNode info)
+  private static RegistryResponse tryBothSchemes(FindLatest request, Path root, JsonNode info)
       throws IOException, GeneralSecurityException {
     RegistryHost registry = request.image().registry();
     var tls = socketFactory(root.resolve("etc/docker/certs.d").resolve(registry.value()));
@@ -194,7 +190,7 @@ public final class RegistryClient {
     return Optional.of(context.getSocketFactory());
   }
 
-  private static RegistryResponse failure(Throwable error, RegistryRequest.FindLatest request) {
+  private static RegistryResponse failure(Throwable error, FindLatest request) {
     Cause cause =
         switch (error) {
           case RegistryStatusException response ->

@@ -85,7 +85,8 @@ public record SwarmStackService(
     return new ServiceStatus(
         withoutDigest(image(spec)),
         ImageReference.parse(image(spec)).flatMap(ImageReference::digest),
-        content(spec.path("Labels").path(ServiceHashLabel.NAME).asText()),
+        InvalidValueException.ifValid(
+            () -> new ContentHash(spec.path("Labels").path(ServiceHashLabel.NAME).asText())),
         desiredTasks(spec.path("Mode"), counts),
         nonNegative(counts.path("RunningTasks")),
         rollout(service),
@@ -121,10 +122,6 @@ public record SwarmStackService(
   static String withoutDigest(String image) {
     int digest = image.indexOf("@sha256");
     return digest < 0 ? image : image.substring(0, digest);
-  }
-
-  private static Optional<ContentHash> content(String label) {
-    return InvalidValueException.ifValid(() -> new ContentHash(label));
   }
 
   /**
@@ -262,16 +259,13 @@ public record SwarmStackService(
             .filter(
                 count -> count > 1 || spec.at("/UpdateConfig/Order").asText().equals("start-first"))
             .isPresent();
-    return with(
-        status.toBuilder()
-            .placement(
-                Optional.of(
-                    new ServiceStatus.Placement(
-                        slots.nodes(this, true),
-                        slots.nodes(this, false),
-                        staysUp && isMovable(),
-                        placementConstraints())))
-            .build());
+    var placement =
+        new ServiceStatus.Placement(
+            slots.nodes(this, true),
+            slots.nodes(this, false),
+            staysUp && isMovable(),
+            placementConstraints());
+    return with(status.toBuilder().placement(Optional.of(placement)).build());
   }
 
   /** Returns swarm's message about the last update. */

@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.docker.stack;
 
+import static java.util.stream.Collectors.toCollection;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,7 +117,7 @@ final class TaskSlots {
     return tasksOf(service).stream()
         .filter(task -> isRunning(task) && (withStopping || isActive(task)))
         .map(task -> new SwarmNodeId(task.path("NodeID").asText()))
-        .collect(Collectors.toCollection(TreeSet::new));
+        .collect(toCollection(TreeSet::new));
   }
 
   private List<JsonNode> tasksOf(SwarmStackService service) {
@@ -160,10 +162,7 @@ final class TaskSlots {
   }
 
   private static Set<String> slots(List<JsonNode> tasks, Predicate<JsonNode> filter) {
-    return tasks.stream()
-        .filter(filter)
-        .map(TaskSlots::slot)
-        .collect(Collectors.toCollection(TreeSet::new));
+    return tasks.stream().filter(filter).map(TaskSlots::slot).collect(toCollection(TreeSet::new));
   }
 
   private static boolean isRunning(JsonNode task) {

@@ -21,6 +21,7 @@ import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /**
@@ -52,9 +53,9 @@ final class ComposeNormalizer {
           firstMatch(anyOf, tree)
               .map(match -> normalize(path, match, tree))
               .orElseGet(() -> reject(path, anyOf, tree));
-      case FixedKeys fixedKeys when tree instanceof YamlNode.Mapping mapping ->
+      case FixedKeys fixedKeys when tree instanceof Mapping mapping ->
           Optional.of(normalizeFixedKeys(path, fixedKeys, mapping));
-      case ValueSchema.AnyKeys anyKeys when tree instanceof YamlNode.Mapping mapping ->
+      case ValueSchema.AnyKeys anyKeys when tree instanceof Mapping mapping ->
           Optional.of(normalizeAnyKeys(path, anyKeys, mapping));
       case ValueSchema.ListOf items when tree instanceof YamlNode.Sequence sequence ->
           Optional.of(normalizeList(path, items, sequence));
@@ -76,7 +77,7 @@ final class ComposeNormalizer {
     return switch (schema) {
       case ScalarType _, ValueSchema.OneOf _, Restricted _ ->
           tree instanceof YamlNode.Scalar && !YamlValueDescriptions.isNull(tree);
-      case FixedKeys _, ValueSchema.AnyKeys _ -> tree instanceof YamlNode.Mapping;
+      case FixedKeys _, ValueSchema.AnyKeys _ -> tree instanceof Mapping;
       case ValueSchema.ListOf _ -> tree instanceof YamlNode.Sequence;
       case ValueSchema.AnyOf anyOf ->
           anyOf.alternatives().stream().anyMatch(alternative -> matches(alternative, tree));
@@ -105,7 +106,7 @@ final class ComposeNormalizer {
     return rule.isPresent() ? Optional.empty() : text;
   }
 
-  private YamlNode normalizeFixedKeys(KeyPath path, FixedKeys fixedKeys, YamlNode.Mapping mapping) {
+  private YamlNode normalizeFixedKeys(KeyPath path, FixedKeys fixedKeys, Mapping mapping) {
     Map<String, Entry> normalized = new LinkedHashMap<>();
     for (Entry entry : mapping.entries()) {
       ValueSchema schema = fixedKeys.keys().get(entry.key());
@@ -118,7 +119,7 @@ final class ComposeNormalizer {
         handleUnsupportedKey(path, fixedKeys, mapping, entry);
       }
     }
-    return new YamlNode.Mapping(mapping.position(), normalized, mapping.extent());
+    return new Mapping(mapping.position(), normalized, mapping.extent());
   }
 
   /** A mapping key without a value counts as an empty mapping, not as an error. */
@@ -129,7 +130,7 @@ final class ComposeNormalizer {
   }
 
   private void handleUnsupportedKey(
-      KeyPath path, FixedKeys fixedKeys, YamlNode.Mapping mapping, Entry entry) {
+      KeyPath path, FixedKeys fixedKeys, Mapping mapping, Entry entry) {
     Optional.ofNullable(fixedKeys.rules().get(entry.key()))
         .ifPresentOrElse(
             rule -> report(path.key(entry.key()), entry.position(), rule),
@@ -146,8 +147,7 @@ final class ComposeNormalizer {
     }
   }
 
-  private void rejectUnknownKey(
-      KeyPath path, FixedKeys fixedKeys, YamlNode.Mapping mapping, Entry entry) {
+  private void rejectUnknownKey(KeyPath path, FixedKeys fixedKeys, Mapping mapping, Entry entry) {
     List<String> absent =
         fixedKeys.keys().keySet().stream().filter(key -> mapping.entry(key).isEmpty()).toList();
     Optional<String> suggestion = diagnostics.problems().suggest(entry.key(), absent);
@@ -161,14 +161,13 @@ final class ComposeNormalizer {
             .orElseGet(() -> "valid keys: " + String.join(", ", fixedKeys.keys().keySet())));
   }
 
-  private YamlNode normalizeAnyKeys(
-      KeyPath path, ValueSchema.AnyKeys anyKeys, YamlNode.Mapping mapping) {
+  private YamlNode normalizeAnyKeys(KeyPath path, ValueSchema.AnyKeys anyKeys, Mapping mapping) {
     Map<String, Entry> normalized = new LinkedHashMap<>();
     for (Entry entry : mapping.entries()) {
       normalizeEntry(path.key(entry.key()), anyKeys.value(), entry)
           .ifPresent(value -> normalized.put(entry.key(), with(entry, value)));
     }
-    return new YamlNode.Mapping(mapping.position(), normalized, mapping.extent());
+    return new Mapping(mapping.position(), normalized, mapping.extent());
   }
 
   /**
@@ -177,7 +176,7 @@ final class ComposeNormalizer {
    */
   private Optional<YamlNode> normalizeEntry(KeyPath path, ValueSchema schema, Entry entry) {
     if (schema instanceof FixedKeys && YamlValueDescriptions.isNull(entry.value())) {
-      return Optional.of(new YamlNode.Mapping(entry.position(), Map.of(), Extent.COMPLETE));
+      return Optional.of(new Mapping(entry.position(), Map.of(), Extent.COMPLETE));
     }
     return schema == ScalarType.ENV_VALUE && YamlValueDescriptions.isNull(entry.value())
         ? scalars.inherited(path, entry)

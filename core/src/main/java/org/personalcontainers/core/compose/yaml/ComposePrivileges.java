@@ -134,7 +134,8 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
 
   private static Stream<String> options(ComposeNode service) {
     List<String> found = new ArrayList<>();
-    items(service, "cap_add")
+    service
+        .itemsAt("cap_add")
         .forEach(item -> found.add("cap_add: " + item.text().orElse("") + " adds a capability"));
     ComposeLabels.of(service.child("sysctls")).keySet().stream()
         .filter(name -> !SAFE_SYSCTL.matcher(name).matches())
@@ -145,7 +146,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
     text(service, "logging", "driver")
         .filter(driver -> !SAFE_LOG_DRIVERS.contains(driver))
         .ifPresent(driver -> found.add("logging: driver " + driver + " runs on the host"));
-    items(service, "volumes").stream()
+    service.itemsAt("volumes").stream()
         .flatMap(mount -> text(mount, "type").stream())
         .filter(type -> !SAFE_MOUNT_TYPES.contains(type))
         .forEach(type -> found.add("volumes: type " + type + " is not volume, bind or tmpfs"));
@@ -282,9 +283,5 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
 
   private static Optional<String> text(ComposeNode node, String... keys) {
     return node.textAt(keys);
-  }
-
-  private static List<ComposeNode> items(ComposeNode node, String key) {
-    return node.itemsAt(key);
   }
 }

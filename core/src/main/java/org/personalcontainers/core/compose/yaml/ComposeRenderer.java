@@ -32,6 +32,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 
 /**
  * Renders a self-contained compose file in which every service is labeled with its content hash.
@@ -57,10 +58,11 @@ final class ComposeRenderer {
   }
 
   RenderResult render(ComposeFile file) {
-    YamlNode.Mapping document = YamlTreeEdits.without(file.document(), "version");
-    YamlNode.Mapping extracted =
-        secrets.extract(configs.extract(document, file.configs()), file.secrets());
-    YamlNode.Mapping rendered = renderServices(extracted, file);
+    Mapping document = YamlTreeEdits.without(file.document(), "version");
+    Mapping extracted = secrets.extract(configs.extract(document, file.configs()), file.secrets());
+    Mapping rendered =
+        YamlTreeEdits.update(
+            extracted, "services", services -> renderEachService(extracted, services, file));
     if (!files.missing().isEmpty()) {
       return new RenderResult.MissingFiles(files.missing());
     }
@@ -100,33 +102,23 @@ final class ComposeRenderer {
         .toList();
   }
 
-  private YamlNode.Mapping renderServices(YamlNode.Mapping document, ComposeFile file) {
-    return YamlTreeEdits.update(
-        document, "services", services -> renderEachService(document, services, file));
-  }
-
-  private YamlNode.Mapping renderEachService(
-      YamlNode.Mapping document, YamlNode.Mapping services, ComposeFile file) {
+  private Mapping renderEachService(Mapping document, Mapping services, ComposeFile file) {
     Map<String, Entry> entries = new LinkedHashMap<>(services.byKey());
-    file.services()
-        .forEach(
-            (name, service) ->
-                entries.computeIfPresent(
-                    name.value(),
-                    (_, entry) ->
-                        new Entry(
-                            entry.key(),
-                            entry.position(),
-                            renderService(
-                                entry.value(), service, describeDependencies(document, service)))));
+    for (ComposeService service : file.services().values()) {
+      Entry entry = entries.get(service.name().value());
+      if (entry != null) {
+        var value = renderService(entry.value(), service, describeDependencies(document, service));
+        entries.put(entry.key(), new Entry(entry.key(), entry.position(), value));
+      }
+    }
     return YamlTreeEdits.with(services, entries);
   }
 
   private YamlNode renderService(YamlNode tree, ComposeService service, String dependencies) {
-    if (!(tree instanceof YamlNode.Mapping mapping)) {
+    if (!(tree instanceof Mapping mapping)) {
       return tree;
     }
-    YamlNode.Mapping rendered = ServiceDefaults.apply(envFiles.inline(mapping, service), service);
+    Mapping rendered = ServiceDefaults.apply(envFiles.inline(mapping, service), service);
     String all = ComposePrinter.print(rendered) + dependencies;
     ContentHash content = ContentHash.of(all);
     serviceHashes.put(service.name(), content);
@@ -146,7 +138,7 @@ final class ComposeRenderer {
    * definitions are excluded, because changing them would run a completed job again. The names of
    * configs and secrets already contain their content hashes.
    */
-  private static String describeDependencies(YamlNode.Mapping document, ComposeService service) {
+  private static String describeDependencies(Mapping document, ComposeService service) {
     return printSection(document, "networks", StackNetworks.used(service))
         + printSection(withoutSizes(document), "volumes", volumes(service))
         + describeGrants(document, "configs", service.references().configs())
@@ -154,12 +146,12 @@ final class ComposeRenderer {
   }
 
   /** A new size limit does not restart the services. */
-  private static YamlNode.Mapping withoutSizes(YamlNode.Mapping document) {
+  private static Mapping withoutSizes(Mapping document) {
     return YamlTreeEdits.update(
         document,
         "volumes",
         all -> {
-          YamlNode.Mapping result = all;
+          Mapping result = all;
           for (String key : all.byKey().keySet()) {
             result = YamlTreeEdits.withoutSetting(result, key, VolumeMount.SIZE_KEY);
           }
@@ -175,8 +167,7 @@ final class ComposeRenderer {
         .collect(Collectors.toSet());
   }
 
-  private static String printSection(
-      YamlNode.Mapping document, String section, Set<ResourceName> keys) {
+  private static String printSection(Mapping document, String section, Set<ResourceName> keys) {
     Set<String> names = keys.stream().map(ResourceName::value).collect(Collectors.toSet());
     return YamlTreeEdits.child(document, section)
         .map(all -> YamlTreeEdits.retainKeys(all, names))
@@ -185,9 +176,8 @@ final class ComposeRenderer {
         .orElse("");
   }
 
-  private static String describeGrants(
-      YamlNode.Mapping document, String section, Set<ResourceName> keys) {
-    Optional<YamlNode.Mapping> all = YamlTreeEdits.child(document, section);
+  private static String describeGrants(Mapping document, String section, Set<ResourceName> keys) {
+    Optional<Mapping> all = YamlTreeEdits.child(document, section);
     return keys.stream()
         .flatMap(key -> all.flatMap(entries -> YamlTreeEdits.child(entries, key.value())).stream())
         .map(ComposePrinter::print)
@@ -220,7 +210,7 @@ final class ComposeRenderer {
      * The service's own environment overrides its env files, and a later file overrides an earlier
      * one.
      */
-    YamlNode.Mapping inline(YamlNode.Mapping service, ComposeService parsed) {
+    Mapping inline(Mapping service, ComposeService parsed) {
       VariableValues[] layers =
           parsed.resources().envFiles().reversed().stream()
               .map(file -> values(file.path()))
@@ -229,7 +219,7 @@ final class ComposeRenderer {
       VariableValues.merge(layers)
           .byName()
           .forEach((name, value) -> variables.put(name.value(), value.reveal()));
-      YamlNode.Mapping rest = YamlTreeEdits.without(service, ENV_FILE);
+      Mapping rest = YamlTreeEdits.without(service, ENV_FILE);
       return variables.isEmpty() ? rest : YamlTreeEdits.withSettings(rest, ENVIRONMENT, variables);
     }
 

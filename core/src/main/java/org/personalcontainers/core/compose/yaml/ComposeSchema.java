@@ -1,5 +1,7 @@
 package org.personalcontainers.core.compose.yaml;
 
+import static org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType.TEXT;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,15 +18,15 @@ final class ComposeSchema {
   /** The keys whose list is one value, and not a set of independent entries. */
   static final Set<String> COMMANDS = Set.of("command", "entrypoint", "test");
 
-  static final ValueSchema TEXTS = new ListOf(ScalarType.TEXT);
-  private static final ValueSchema TEXT_OR_TEXTS = anyOf(ScalarType.TEXT, TEXTS);
+  static final ValueSchema TEXTS = new ListOf(TEXT);
+  private static final ValueSchema TEXT_OR_TEXTS = anyOf(TEXT, TEXTS);
   private static final ValueSchema TEXT_BY_NAME = new AnyKeys(ScalarType.LABEL);
   static final ValueSchema LABELS = anyOf(TEXTS, TEXT_BY_NAME);
   private static final ValueSchema EXTERNAL =
-      anyOf(MappingSchemaBuilder.of(ScalarType.TEXT, "name").build(), ScalarType.OPTIONAL_FLAG);
+      anyOf(MappingSchemaBuilder.of(TEXT, "name").build(), ScalarType.OPTIONAL_FLAG);
 
   static final FixedKeys DOCUMENT =
-      MappingSchemaBuilder.of(ScalarType.TEXT, "version")
+      MappingSchemaBuilder.of(TEXT, "version")
           .and(new AnyKeys(service()), "services")
           .and(new AnyKeys(network()), "networks")
           .and(new AnyKeys(volume()), "volumes")
@@ -35,7 +37,7 @@ final class ComposeSchema {
   /** The schema of {@code x-settings}. */
   static final ValueSchema SETTINGS =
       new AnyKeys(
-          MappingSchemaBuilder.of(ScalarType.TEXT, "question", "when")
+          MappingSchemaBuilder.of(TEXT, "question", "when")
               .and(ScalarType.LABEL, "default")
               .and(oneOf("text", "number", "flag", "domain", "secret", "password", "login"), "type")
               .build());
@@ -43,41 +45,35 @@ final class ComposeSchema {
   private ComposeSchema() {}
 
   private static ValueSchema service() {
-    ValueSchema grants = new ListOf(anyOf(ScalarType.TEXT, grant()));
-    return MappingSchemaBuilder.of(
-            ScalarType.TEXT, "image", "hostname", "isolation", "restart", "stop_signal")
-        .and(ScalarType.TEXT, "user", "working_dir")
+    ValueSchema grants = new ListOf(anyOf(TEXT, grant()));
+    return MappingSchemaBuilder.of(TEXT, "image", "hostname", "isolation", "restart", "stop_signal")
+        .and(TEXT, "user", "working_dir")
         .and(ScalarType.FLAG, "init", "read_only", "stdin_open", "tty")
         .and(ScalarType.OPTIONAL_FLAG, OnlyIfFilter.KEY, OnlyIfFilter.UNLESS)
         .and(ScalarType.COUNT, "oom_score_adj")
         .and(
-            anyOf(
-                ScalarType.TEXT,
-                MappingSchemaBuilder.of(ScalarType.TEXT, "cron", "time_zone").build()),
+            anyOf(TEXT, MappingSchemaBuilder.of(TEXT, "cron", "time_zone").build()),
             ServiceKeyTranslator.SCHEDULE)
         .and(ScalarType.DURATION, "stop_grace_period")
         .and(TEXT_OR_TEXTS, "command", "entrypoint", "dns", "dns_search", "tmpfs")
-        .and(anyOf(ScalarType.TEXT, new ListOf(anyOf(ScalarType.TEXT, envFile()))), "env_file")
+        .and(anyOf(TEXT, new ListOf(anyOf(TEXT, envFile()))), "env_file")
         .and(TEXTS, "cap_add", "cap_drop")
         .and(LABELS, "labels", "extra_hosts", "sysctls")
         .and(
             anyOf(new ListOf(ScalarType.ENV_ENTRY), new AnyKeys(ScalarType.ENV_VALUE)),
             "environment")
-        .and(new ListOf(anyOf(ScalarType.TEXT, port())), "ports")
+        .and(new ListOf(anyOf(TEXT, port())), "ports")
         .and(anyOf(TEXTS, new AnyKeys(attachment())), "networks")
         .and(UnsupportedKeys.NETWORK_MODES, "network_mode")
-        .and(new ListOf(anyOf(ScalarType.TEXT, mount())), "volumes")
+        .and(new ListOf(anyOf(TEXT, mount())), "volumes")
         .and(grants, "configs", "secrets")
         .and(deploy(), "deploy")
         .and(healthcheck(), "healthcheck")
         .and(
-            MappingSchemaBuilder.of(ScalarType.TEXT, "driver").and(TEXT_BY_NAME, "options").build(),
-            "logging")
+            MappingSchemaBuilder.of(TEXT, "driver").and(TEXT_BY_NAME, "options").build(), "logging")
         .and(new AnyKeys(anyOf(limit(), ScalarType.COUNT)), "ulimits")
-        .and(
-            MappingSchemaBuilder.of(ScalarType.TEXT, "config", "file", "registry").build(),
-            "credential_spec")
-        .and(ScalarType.TEXT, "container_name")
+        .and(MappingSchemaBuilder.of(TEXT, "config", "file", "registry").build(), "credential_spec")
+        .and(TEXT, "container_name")
         .and(TEXTS, "links", "expose")
         .and(anyOf(TEXTS, new AnyKeys(dependency())), "depends_on")
         .and(ScalarType.SIZE, "mem_limit", "mem_reservation")
@@ -88,13 +84,13 @@ final class ComposeSchema {
   }
 
   private static ValueSchema envFile() {
-    return MappingSchemaBuilder.of(ScalarType.TEXT, "path")
+    return MappingSchemaBuilder.of(TEXT, "path")
         .and(ScalarType.FLAG, "required")
         .build(Map.of("format", UnsupportedKeys.ENV_FORMAT));
   }
 
   private static ValueSchema dependency() {
-    return MappingSchemaBuilder.of(ScalarType.TEXT, "condition")
+    return MappingSchemaBuilder.of(TEXT, "condition")
         .and(ScalarType.FLAG, "required", "restart")
         .build();
   }
@@ -106,7 +102,7 @@ final class ComposeSchema {
   private static ValueSchema port() {
 
     return MappingSchemaBuilder.of(ScalarType.COUNT, "target", "published")
-        .and(ScalarType.TEXT, "protocol", "mode", "host_ip")
+        .and(TEXT, "protocol", "mode", "host_ip")
         .build(UnsupportedKeys.ignoreAll(UNSUPPORTED, "name", "app_protocol"));
   }
 
@@ -127,7 +123,7 @@ final class ComposeSchema {
 
   private static ValueSchema mount() {
     ValueSchema bind =
-        MappingSchemaBuilder.of(ScalarType.TEXT, "propagation")
+        MappingSchemaBuilder.of(TEXT, "propagation")
             .build(
                 UnsupportedKeys.ignoreAll(UNSUPPORTED, "create_host_path", "selinux", "recursive"));
     ValueSchema volume =
@@ -136,7 +132,7 @@ final class ComposeSchema {
     ValueSchema tmpfs =
         MappingSchemaBuilder.of(ScalarType.BYTES, "size")
             .build(UnsupportedKeys.ignoreAll(UNSUPPORTED, "mode"));
-    return MappingSchemaBuilder.of(ScalarType.TEXT, "type", "source", "target", "consistency")
+    return MappingSchemaBuilder.of(TEXT, "type", "source", "target", "consistency")
         .and(ScalarType.FLAG, "read_only")
         .and(bind, "bind")
         .and(volume, "volume")
@@ -145,7 +141,7 @@ final class ComposeSchema {
   }
 
   private static ValueSchema grant() {
-    return MappingSchemaBuilder.of(ScalarType.TEXT, "source", "target", "uid", "gid")
+    return MappingSchemaBuilder.of(TEXT, "source", "target", "uid", "gid")
         .and(ScalarType.MODE, "mode")
         .build();
   }
@@ -178,14 +174,14 @@ final class ComposeSchema {
 
   private static ValueSchema placement() {
     return MappingSchemaBuilder.of(TEXTS, "constraints")
-        .and(new ListOf(MappingSchemaBuilder.of(ScalarType.TEXT, "spread").build()), "preferences")
+        .and(new ListOf(MappingSchemaBuilder.of(TEXT, "spread").build()), "preferences")
         .and(ScalarType.COUNT, "max_replicas_per_node")
         .build();
   }
 
   private static ValueSchema resources() {
     ValueSchema discrete =
-        MappingSchemaBuilder.of(ScalarType.TEXT, "kind").and(ScalarType.COUNT, "value").build();
+        MappingSchemaBuilder.of(TEXT, "kind").and(ScalarType.COUNT, "value").build();
     ValueSchema generic = MappingSchemaBuilder.of(discrete, "discrete_resource_spec").build();
     ValueSchema reservations =
         MappingSchemaBuilder.of(ScalarType.CPUS, "cpus")
@@ -211,18 +207,18 @@ final class ComposeSchema {
 
   private static ValueSchema network() {
     ValueSchema subnet =
-        MappingSchemaBuilder.of(ScalarType.TEXT, "subnet")
+        MappingSchemaBuilder.of(TEXT, "subnet")
             .build(
                 UnsupportedKeys.ignoreAll(
                     "swarm assigns the addresses in a subnet automatically",
                     "gateway",
                     "ip_range",
                     "aux_addresses"));
-    return MappingSchemaBuilder.of(ScalarType.TEXT, "name")
+    return MappingSchemaBuilder.of(TEXT, "name")
         .and(UnsupportedKeys.NETWORK_DRIVERS, "driver")
         .and(TEXT_BY_NAME, "driver_opts")
         .and(
-            MappingSchemaBuilder.of(ScalarType.TEXT, "driver")
+            MappingSchemaBuilder.of(TEXT, "driver")
                 .and(new ListOf(subnet), "config")
                 .build(UnsupportedKeys.ignoreAll(UNSUPPORTED, "options")),
             "ipam")
@@ -233,7 +229,7 @@ final class ComposeSchema {
   }
 
   private static ValueSchema volume() {
-    return MappingSchemaBuilder.of(ScalarType.TEXT, "name", "driver")
+    return MappingSchemaBuilder.of(TEXT, "name", "driver")
         .and(oneOf("block", "local", "shared"), VolumeMount.STORAGE_KEY)
         .and(ScalarType.BYTES, VolumeMount.SIZE_KEY)
         .and(TEXT_BY_NAME, "driver_opts")
@@ -244,7 +240,7 @@ final class ComposeSchema {
 
   private static ValueSchema config() {
     return MappingSchemaBuilder.of(
-            ScalarType.TEXT, "name", "file", "content", "environment", "template_driver")
+            TEXT, "name", "file", "content", "environment", "template_driver")
         .and(ScalarType.OPTIONAL_FLAG, OnlyIfFilter.KEY)
         .and(EXTERNAL, "external")
         .and(LABELS, "labels")
@@ -252,8 +248,7 @@ final class ComposeSchema {
   }
 
   private static ValueSchema secret() {
-    return MappingSchemaBuilder.of(
-            ScalarType.TEXT, "name", "file", "environment", "driver", "template_driver")
+    return MappingSchemaBuilder.of(TEXT, "name", "file", "environment", "driver", "template_driver")
         .and(ScalarType.OPTIONAL_FLAG, OnlyIfFilter.KEY)
         .and(TEXT_BY_NAME, "driver_opts")
         .and(EXTERNAL, "external")

@@ -89,7 +89,7 @@ final class ComposeServiceParser {
             ComposeLabels.of(node.descendant("deploy", "labels")),
             parseAll(
                 node.descendant("deploy", "placement", "constraints"),
-                item -> value(item, ComposeServiceParser::constraint)));
+                item -> diagnostics.parse(item, ComposeServiceParser::constraint)));
     return name.flatMap(
         service ->
             image.map(
@@ -104,7 +104,7 @@ final class ComposeServiceParser {
     boolean optional = node.child("required").filter(flag -> flag.hasText("false")).isPresent();
     RequiredFile.Use use =
         optional ? RequiredFile.Use.OPTIONAL_ENVIRONMENT : RequiredFile.Use.ENVIRONMENT;
-    return path.flatMap(found -> value(found, LocalFilePath::of))
+    return path.flatMap(found -> diagnostics.parse(found, LocalFilePath::of))
         .map(found -> new RequiredFile(found, use));
   }
 
@@ -130,7 +130,7 @@ final class ComposeServiceParser {
           hasBuild ? "the image of this service must be built" : "image is missing",
           hasBuild ? "run: pcctl stack deploy --build" : "add an image, such as image: nginx:1.29");
     }
-    return image.flatMap(child -> value(child, ComposeServiceParser::image));
+    return image.flatMap(child -> diagnostics.parse(child, ComposeServiceParser::image));
   }
 
   private static String image(String text) {
@@ -158,10 +158,6 @@ final class ComposeServiceParser {
             : "use a constraint such as node.labels.media == true");
   }
 
-  private <T> Optional<T> value(ComposeNode node, Function<String, T> parser) {
-    return diagnostics.parse(node, parser);
-  }
-
   private static <T> List<T> parseAll(
       Optional<ComposeNode> list, Function<ComposeNode, Optional<T>> parser) {
     List<T> all = new ArrayList<>();
@@ -176,7 +172,8 @@ final class ComposeServiceParser {
     SortedSet<ResourceName> names = new TreeSet<>();
     for (ComposeNode node :
         service.child(section.key()).map(ComposeServiceParser::referencedNames).orElse(List.of())) {
-      value(node, ResourceName::new)
+      diagnostics
+          .parse(node, ResourceName::new)
           .map(name -> references.check(node, section, name))
           .ifPresent(names::add);
     }

@@ -33,6 +33,7 @@ import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlNode.Style;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
@@ -68,13 +69,13 @@ public final class ComposeYaml {
   private static ComposeParseResult parse(
       List<String> lines, ParseContext problems, ParseContext notices, VariableValues values) {
     ComposeDiagnostics diagnostics = new ComposeDiagnostics(problems, notices);
-    YamlNode.Mapping tree = new YamlTreeReader(lines, problems).read();
+    Mapping tree = new YamlTreeReader(lines, problems).read();
     StackSettingsParser settings = settings(lines, tree, values, diagnostics);
     VariableValues all = settings.applyTo(values);
     Interpolator interpolator = new Interpolator(all::find, new DollarSignLocator(lines), problems);
     interpolator.allowUnset(settings.settings(), notices);
     ComposeNormalizer normalizer = new ComposeNormalizer(interpolator, diagnostics);
-    YamlNode.Mapping enabled =
+    Mapping enabled =
         new ProfileFilter(normalizer, diagnostics, all)
             .apply(new ExtendsResolver(diagnostics, tree).resolve());
     Optional<YamlNode> normalized =
@@ -82,12 +83,11 @@ public final class ComposeYaml {
             KeyPath.ROOT,
             ComposeSchema.DOCUMENT,
             ServiceBuilds.apply(enabled, normalizer, diagnostics, all));
-    YamlNode.Mapping document =
-        normalized.orElse(enabled) instanceof YamlNode.Mapping mapping ? mapping : enabled;
-    YamlNode.Mapping routed =
+    Mapping document = normalized.orElse(enabled) instanceof Mapping mapping ? mapping : enabled;
+    Mapping routed =
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
             .translate(OnlyIfFilter.apply(document), all);
-    YamlNode.Mapping translated = translate(routed, diagnostics);
+    Mapping translated = translate(routed, diagnostics);
     boolean isolated =
         new ComposeNode(KeyPath.ROOT, tree)
             .child(StackIsolation.KEY)
@@ -117,18 +117,14 @@ public final class ComposeYaml {
   }
 
   /** Replaces the keys that only docker compose understands with their swarm equivalents. */
-  private static YamlNode.Mapping translate(
-      YamlNode.Mapping document, ComposeDiagnostics diagnostics) {
-    YamlNode.Mapping networked = new NetworkKeyTranslator(diagnostics, document).translate();
+  private static Mapping translate(Mapping document, ComposeDiagnostics diagnostics) {
+    Mapping networked = new NetworkKeyTranslator(diagnostics, document).translate();
     return new TmpfsConverter(diagnostics)
         .convert(new ServiceKeyTranslator(diagnostics).translate(networked));
   }
 
   private static StackSettingsParser settings(
-      List<String> lines,
-      YamlNode.Mapping tree,
-      VariableValues values,
-      ComposeDiagnostics diagnostics) {
+      List<String> lines, Mapping tree, VariableValues values, ComposeDiagnostics diagnostics) {
     Interpolator interpolator =
         new Interpolator(values::find, new DollarSignLocator(lines), diagnostics.problems());
     StackSettingsParser parser = new StackSettingsParser(interpolator, diagnostics);
@@ -146,7 +142,7 @@ public final class ComposeYaml {
     return switch (SanitizedSource.of(text, context)) {
       case SanitizedSource.Invalid() -> List.of();
       case SanitizedSource.Lines(var lines) -> {
-        YamlNode.Mapping tree = new YamlTreeReader(lines, context).read();
+        Mapping tree = new YamlTreeReader(lines, context).read();
         yield settings(lines, tree, values, new ComposeDiagnostics(context, context)).settings();
       }
     };
@@ -210,7 +206,7 @@ public final class ComposeYaml {
             YamlTreeEdits.update(service, "deploy", deploy -> addConstraint(deploy, constraint)));
   }
 
-  static YamlNode.Mapping addConstraint(YamlNode.Mapping deploy, String constraint) {
+  static Mapping addConstraint(Mapping deploy, String constraint) {
     return YamlTreeEdits.update(
         deploy,
         "placement",
@@ -219,7 +215,7 @@ public final class ComposeYaml {
 
   /** Returns whether the tasks of a service in a rendered file cannot all run on one node. */
   public static boolean needsSeveralNodes(ComposeFile rendered, ComposeService service) {
-    YamlNode.Mapping document = rendered.document();
+    Mapping document = rendered.document();
     return ServiceDefaults.needsSeveralNodes(
         YamlTreeEdits.child(document, "services")
             .flatMap(services -> YamlTreeEdits.child(services, service.name().value()))
@@ -231,13 +227,13 @@ public final class ComposeYaml {
   private static String editServices(
       ComposeFile rendered,
       Map<ServiceName, String> arguments,
-      BiFunction<YamlNode.Mapping, String, YamlNode.Mapping> change) {
+      BiFunction<Mapping, String, Mapping> change) {
     return ComposePrinter.print(
         YamlTreeEdits.update(
             rendered.document(),
             "services",
             services -> {
-              YamlNode.Mapping changed = services;
+              Mapping changed = services;
               for (Map.Entry<ServiceName, String> argument : arguments.entrySet()) {
                 changed =
                     YamlTreeEdits.update(
@@ -256,7 +252,7 @@ public final class ComposeYaml {
             rendered.document(),
             "services",
             all -> {
-              YamlNode.Mapping rest = all;
+              Mapping rest = all;
               for (ServiceName service : services) {
                 rest = YamlTreeEdits.without(rest, service.value());
               }
@@ -326,8 +322,8 @@ public final class ComposeYaml {
       this.enabled = List.of(names.split(",", -1)).stream().map(String::strip).toList();
     }
 
-    YamlNode.Mapping apply(YamlNode.Mapping document) {
-      Optional<YamlNode.Mapping> services = YamlTreeEdits.child(document, "services");
+    Mapping apply(Mapping document) {
+      Optional<Mapping> services = YamlTreeEdits.child(document, "services");
       if (services.isEmpty()) {
         return document;
       }
@@ -379,11 +375,11 @@ public final class ComposeYaml {
     private static final Map<String, Long> UNITS =
         Map.of("", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
 
-    YamlNode.Mapping convert(YamlNode.Mapping document) {
+    Mapping convert(Mapping document) {
       return YamlTreeEdits.mapServices(document, this::convert);
     }
 
-    private YamlNode.Mapping convert(ComposeNode service, YamlNode.Mapping mapping) {
+    private Mapping convert(ComposeNode service, Mapping mapping) {
       Optional<ComposeNode> tmpfs = service.child(KEY);
       Optional<ComposeNode> shmSize = service.child(SHM_SIZE);
       if (tmpfs.isEmpty() && shmSize.isEmpty()) {
@@ -411,16 +407,15 @@ public final class ComposeYaml {
           .contains(SHM);
     }
 
-    private static YamlNode.Mapping mount(SourcePosition position, String target) {
-      YamlNode.Mapping typed =
-          YamlTreeEdits.withDefault(YamlTreeEdits.empty(position), "type", KEY);
+    private static Mapping mount(SourcePosition position, String target) {
+      Mapping typed = YamlTreeEdits.withDefault(YamlTreeEdits.empty(position), "type", KEY);
       return YamlTreeEdits.withDefault(typed, "target", target);
     }
 
     /** Converts an entry such as {@code /run} or {@code /run:size=64m,mode=1777}. */
     private YamlNode mount(ComposeNode node) {
       List<String> fields = List.of(node.text().orElse("").split("[:,]", -1));
-      YamlNode.Mapping mount = mount(node.tree().position(), fields.getFirst());
+      Mapping mount = mount(node.tree().position(), fields.getFirst());
       List<String> options = fields.subList(1, fields.size());
       List<Matcher> sizes = options.stream().map(SIZE::matcher).filter(Matcher::matches).toList();
       if (sizes.size() < options.size()) {
@@ -431,7 +426,7 @@ public final class ComposeYaml {
           : YamlTreeEdits.update(mount, KEY, all -> withSize(all, sizes.getLast()));
     }
 
-    private static YamlNode.Mapping withSize(YamlNode.Mapping options, Matcher size) {
+    private static Mapping withSize(Mapping options, Matcher size) {
       long unit = UNITS.getOrDefault(size.group(2).toLowerCase(Locale.ROOT), 1L);
       String bytes = String.valueOf(Long.parseLong(size.group(1)) * unit);
       return YamlTreeEdits.with(

@@ -98,7 +98,7 @@ public final class DeployedFiles {
   }
 
   private static boolean isExecutable(ComposeFile rendered, BindSourcePath path) {
-    return root(rendered).children("services").stream()
+    return ComposeNode.root(rendered).children("services").stream()
         .flatMap(service -> service.child("configs").stream())
         .flatMap(grants -> grants.items().stream())
         .filter(grant -> grant.child("mode").isPresent())
@@ -110,12 +110,8 @@ public final class DeployedFiles {
     return ComposeLabels.of(node(file, service).child("environment"));
   }
 
-  private static ComposeNode root(ComposeFile file) {
-    return ComposeNode.root(file);
-  }
-
   private static ComposeNode node(ComposeFile file, ComposeService service) {
-    return root(file).descendant("services", service.name().value()).orElseThrow();
+    return ComposeNode.root(file).descendant("services", service.name().value()).orElseThrow();
   }
 
   /**
@@ -154,7 +150,8 @@ public final class DeployedFiles {
       for (ConfigOrSecret object :
           (section.equals("configs") ? edited.configs() : edited.secrets()).values()) {
         if (object.source() instanceof ConfigOrSecret.Local(var path)) {
-          ComposeNode node = root(edited).descendant(section, object.key().value()).orElseThrow();
+          ComposeNode node =
+              ComposeNode.root(edited).descendant(section, object.key().value()).orElseThrow();
           Optional.ofNullable(files.get(path))
               .map(SwarmConfigOrSecret::base64)
               .or(

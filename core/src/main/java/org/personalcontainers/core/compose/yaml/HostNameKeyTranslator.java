@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -33,7 +32,7 @@ record HostNameKeyTranslator(
     Optional<ComposeNode> names = read(HOST_NAMES, new ValueSchema.ListOf(ScalarType.TEXT));
     String rule =
         names.map(ComposeNode::items).orElse(List.of()).stream()
-            .flatMap(item -> parse(item, DomainName::new).stream())
+            .flatMap(item -> diagnostics.parse(item, DomainName::new).stream())
             .map(name -> "Host(`" + name + "`)")
             .collect(Collectors.joining(" || "));
     List<ComposeNode> services = new ComposeNode(KeyPath.ROOT, document).children("services");
@@ -60,7 +59,7 @@ record HostNameKeyTranslator(
     labels.put(
         "traefik.http.services." + router + ".loadbalancer.server.port",
         read(PORT, ScalarType.TEXT)
-            .flatMap(port -> parse(port, HostNameKeyTranslator::port))
+            .flatMap(port -> diagnostics.parse(port, HostNameKeyTranslator::port))
             .orElse("80"));
     YamlNode.Mapping routed =
         YamlTreeEdits.mapServices(
@@ -81,10 +80,6 @@ record HostNameKeyTranslator(
         .entry(key)
         .flatMap(entry -> normalizer.normalize(path, schema, entry.value()))
         .map(tree -> new ComposeNode(path, tree));
-  }
-
-  private <T> Optional<T> parse(ComposeNode node, Function<String, T> parser) {
-    return diagnostics.parse(node, parser);
   }
 
   private static String port(String text) {

@@ -129,12 +129,9 @@ public final class IpvsFallback {
   private static ComposeService withHostPorts(ComposeService service) {
     ComposeService.Resources old = service.resources();
     List<ServicePort> ports = old.ports().stream().flatMap(IpvsFallback::hostPorts).toList();
+    var resources = new ComposeService.Resources(ports, old.mounts(), old.envFiles());
     return new ComposeService(
-        service.name(),
-        service.image(),
-        new ComposeService.Resources(ports, old.mounts(), old.envFiles()),
-        service.references(),
-        service.metadata());
+        service.name(), service.image(), resources, service.references(), service.metadata());
   }
 
   private static Stream<ServicePort> hostPorts(ServicePort port) {

@@ -14,6 +14,7 @@ import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 
 /**
  * Replaces the network settings of docker compose that swarm ignores: {@code container_name} and
@@ -36,16 +37,15 @@ final class NetworkKeyTranslator {
   private final ComposeNode root;
   private final Map<KeyPath, Set<String>> aliases = new HashMap<>();
 
-  NetworkKeyTranslator(ComposeDiagnostics diagnostics, YamlNode.Mapping document) {
+  NetworkKeyTranslator(ComposeDiagnostics diagnostics, Mapping document) {
     this.diagnostics = diagnostics;
     this.root = new ComposeNode(KeyPath.ROOT, document);
   }
 
-  YamlNode.Mapping translate() {
+  Mapping translate() {
     List<ComposeNode> services = root.children("services");
     services.forEach(this::collectAliases);
-    YamlNode.Mapping document =
-        YamlTreeEdits.mapServices((YamlNode.Mapping) root.tree(), this::translate);
+    Mapping document = YamlTreeEdits.mapServices((Mapping) root.tree(), this::translate);
     return services.stream().anyMatch(service -> service.child(MODE).isPresent())
         ? YamlTreeEdits.update(document, NETWORKS, NetworkKeyTranslator::withHostNetwork)
         : document;
@@ -76,22 +76,21 @@ final class NetworkKeyTranslator {
     }
   }
 
-  private YamlNode.Mapping translate(ComposeNode node, YamlNode.Mapping service) {
+  private Mapping translate(ComposeNode node, Mapping service) {
     diagnostics.warnAtKey(
         node,
         CONTAINER_NAME,
         "swarm names containers itself, so container_name works only as a host name",
         "remove it if no other service connects to this name");
-    YamlNode.Mapping rest =
-        YamlTreeEdits.without(YamlTreeEdits.without(service, CONTAINER_NAME), "links");
+    Mapping rest = YamlTreeEdits.without(YamlTreeEdits.without(service, CONTAINER_NAME), "links");
     return node.child(MODE).isPresent()
         ? onHostNetwork(node, rest)
         : withAliases(node, withoutLocalPorts(node, rest));
   }
 
   /** The schema has removed all network modes except host. */
-  private YamlNode.Mapping onHostNetwork(ComposeNode node, YamlNode.Mapping service) {
-    YamlNode.Mapping result = YamlTreeEdits.without(service, MODE);
+  private Mapping onHostNetwork(ComposeNode node, Mapping service) {
+    Mapping result = YamlTreeEdits.without(service, MODE);
     for (String key : List.of(PORTS, NETWORKS)) {
       diagnostics.warnAtKey(node, key, key + " has no effect with network_mode: host", "remove it");
       result = YamlTreeEdits.without(result, key);
@@ -99,14 +98,14 @@ final class NetworkKeyTranslator {
     return YamlTreeEdits.withItem(result, NETWORKS, HOST);
   }
 
-  private static YamlNode.Mapping withHostNetwork(YamlNode.Mapping networks) {
+  private static Mapping withHostNetwork(Mapping networks) {
     SourcePosition position = networks.position();
-    YamlNode.Mapping named = YamlTreeEdits.withDefault(YamlTreeEdits.empty(position), "name", HOST);
+    Mapping named = YamlTreeEdits.withDefault(YamlTreeEdits.empty(position), "name", HOST);
     YamlNode external = new YamlNode.Scalar(position, "true", YamlNode.Style.PLAIN);
     return YamlTreeEdits.with(networks, HOST, YamlTreeEdits.with(named, "external", external));
   }
 
-  private YamlNode.Mapping withAliases(ComposeNode node, YamlNode.Mapping service) {
+  private Mapping withAliases(ComposeNode node, Mapping service) {
     Set<String> names = aliases.getOrDefault(node.path(), Set.of());
     if (names.isEmpty()) {
       return service;
@@ -114,17 +113,17 @@ final class NetworkKeyTranslator {
     Map<String, Entry> attachments = attachments(node);
     attachments.replaceAll(
         (key, entry) -> {
-          if (!(entry.value() instanceof YamlNode.Mapping options) || isPredefined(key)) {
+          if (!(entry.value() instanceof Mapping options) || isPredefined(key)) {
             return entry;
           }
-          YamlNode.Mapping result = options;
+          Mapping result = options;
           for (String name : names) {
             result = YamlTreeEdits.withItem(result, "aliases", name);
           }
           return new Entry(key, entry.position(), result);
         });
     return YamlTreeEdits.with(
-        service, NETWORKS, new YamlNode.Mapping(service.position(), attachments, Extent.COMPLETE));
+        service, NETWORKS, new Mapping(service.position(), attachments, Extent.COMPLETE));
   }
 
   /** Returns the networks of a service in mapping syntax. */
@@ -135,7 +134,7 @@ final class NetworkKeyTranslator {
     Map<String, Entry> attachments =
         switch (networks) {
           case YamlNode.Sequence names -> YamlTreeEdits.emptyEntries(names);
-          case YamlNode.Mapping mapping -> new LinkedHashMap<>(mapping.byKey());
+          case Mapping mapping -> new LinkedHashMap<>(mapping.byKey());
           case YamlNode.Scalar _, YamlNode.Invalid _ -> new LinkedHashMap<>();
         };
     if (attachments.isEmpty()) {
@@ -153,7 +152,7 @@ final class NetworkKeyTranslator {
         .isPresent();
   }
 
-  private YamlNode.Mapping withoutLocalPorts(ComposeNode node, YamlNode.Mapping service) {
+  private Mapping withoutLocalPorts(ComposeNode node, Mapping service) {
     Optional<ComposeNode> ports = node.child(PORTS);
     if (ports.isEmpty()) {
       return service;
@@ -184,7 +183,7 @@ final class NetworkKeyTranslator {
                     address,
                     UnsupportedKeys.HOST_ADDRESS.message(),
                     UnsupportedKeys.HOST_ADDRESS.remedy()));
-    return port.tree() instanceof YamlNode.Mapping mapping
+    return port.tree() instanceof Mapping mapping
         ? YamlTreeEdits.without(mapping, HOST_IP)
         : port.tree();
   }

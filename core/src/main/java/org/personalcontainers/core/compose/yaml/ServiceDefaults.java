@@ -8,6 +8,8 @@ import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.spec.tree.YamlNode.Scalar;
 
 /**
  * Applies defaults to a service: a stopped container restarts without delay, because the delay adds
@@ -22,7 +24,7 @@ final class ServiceDefaults {
 
   private ServiceDefaults() {}
 
-  static YamlNode.Mapping apply(YamlNode.Mapping service, ComposeService parsed) {
+  static Mapping apply(Mapping service, ComposeService parsed) {
     return YamlTreeEdits.update(
         service,
         "deploy",
@@ -33,8 +35,7 @@ final class ServiceDefaults {
    * Translates {@code restart:} into a restart policy. Docker reads that key only if there is no
    * policy, and every service gets one here.
    */
-  private static YamlNode.Mapping withRestartPolicy(
-      YamlNode.Mapping deploy, YamlNode.Mapping service) {
+  private static Mapping withRestartPolicy(Mapping deploy, Mapping service) {
     String restart = scalar(service, "restart").orElse("");
     if (deploy.entry(POLICY).isPresent()) {
       return deploy;
@@ -45,7 +46,7 @@ final class ServiceDefaults {
     if (!restart.startsWith(ON_FAILURE)) {
       return deploy;
     }
-    YamlNode.Mapping policy =
+    Mapping policy =
         YamlTreeEdits.with(
             YamlTreeEdits.empty(deploy.position()),
             "condition",
@@ -59,12 +60,12 @@ final class ServiceDefaults {
             : YamlTreeEdits.with(
                 policy,
                 "max_attempts",
-                new YamlNode.Scalar(deploy.position(), attempts, YamlNode.Style.PLAIN)));
+                new Scalar(deploy.position(), attempts, YamlNode.Style.PLAIN)));
   }
 
   /** Such a container can exit early by design, which swarm would count as a failed update. */
-  private static YamlNode.Mapping withoutRestarts(YamlNode.Mapping deploy) {
-    YamlNode.Mapping once =
+  private static Mapping withoutRestarts(Mapping deploy) {
+    Mapping once =
         YamlTreeEdits.update(
             deploy, POLICY, policy -> YamlTreeEdits.withDefault(policy, "condition", "none"));
     return isJob(deploy)
@@ -75,15 +76,14 @@ final class ServiceDefaults {
             update -> YamlTreeEdits.withDefault(update, "failure_action", "continue"));
   }
 
-  private static YamlNode.Mapping withDeployDefaults(
-      YamlNode.Mapping deploy, ComposeService parsed) {
-    YamlNode.Mapping withDelay =
+  private static Mapping withDeployDefaults(Mapping deploy, ComposeService parsed) {
+    Mapping withDelay =
         YamlTreeEdits.update(
             deploy, POLICY, policy -> YamlTreeEdits.withDefault(policy, "delay", "0s"));
     if (isJob(deploy)) {
       return withDelay;
     }
-    YamlNode.Mapping withRollback =
+    Mapping withRollback =
         YamlTreeEdits.update(
             usesBlockVolume(deploy) ? withUnlimitedAttempts(withDelay) : withDelay,
             "update_config",
@@ -96,7 +96,7 @@ final class ServiceDefaults {
         : withRollback;
   }
 
-  private static boolean usesBlockVolume(YamlNode.Mapping deploy) {
+  private static boolean usesBlockVolume(Mapping deploy) {
     return new ComposeNode(KeyPath.ROOT, deploy)
         .itemsAt("placement", "constraints").stream()
             .flatMap(constraint -> constraint.text().stream())
@@ -104,28 +104,25 @@ final class ServiceDefaults {
   }
 
   /** After a boot, tasks fail until their volume is mounted, and would use up all attempts. */
-  private static YamlNode.Mapping withUnlimitedAttempts(YamlNode.Mapping deploy) {
+  private static Mapping withUnlimitedAttempts(Mapping deploy) {
     return YamlTreeEdits.update(
         deploy, POLICY, policy -> YamlTreeEdits.without(policy, "max_attempts"));
   }
 
-  private static boolean isJob(YamlNode.Mapping deploy) {
+  private static boolean isJob(Mapping deploy) {
     return mode(deploy).endsWith("-job");
   }
 
-  private static String mode(YamlNode.Mapping deploy) {
+  private static String mode(Mapping deploy) {
     return scalar(deploy, "mode").orElse("replicated");
   }
 
-  private static Optional<String> scalar(YamlNode.Mapping mapping, String key) {
-    return mapping
-        .at(key)
-        .filter(YamlNode.Scalar.class::isInstance)
-        .map(value -> ((YamlNode.Scalar) value).text());
+  private static Optional<String> scalar(Mapping mapping, String key) {
+    return mapping.at(key).filter(Scalar.class::isInstance).map(value -> ((Scalar) value).text());
   }
 
   /** Returns whether the service's tasks cannot all run on one node. */
-  static boolean needsSeveralNodes(YamlNode.Mapping deploy, ComposeService parsed) {
+  static boolean needsSeveralNodes(Mapping deploy, ComposeService parsed) {
     boolean atMostOne = scalar(deploy, "replicas").orElse("1").matches("[01]");
     return mode(deploy).startsWith("global") || (!atMostOne && isOnePerNode(deploy, parsed));
   }
@@ -134,7 +131,7 @@ final class ServiceDefaults {
    * Returns whether an old and a new task can run at the same time without sharing files or
    * competing for a node.
    */
-  private static boolean canStartFirst(YamlNode.Mapping deploy, ComposeService parsed) {
+  private static boolean canStartFirst(Mapping deploy, ComposeService parsed) {
     return mode(deploy).equals("replicated")
         && !isOnePerNode(deploy, parsed)
         && parsed.resources().mounts().stream().allMatch(ServiceDefaults::isPrivateToTask);
@@ -144,7 +141,7 @@ final class ServiceDefaults {
    * Returns whether a host port, the host network or a replica limit prevents a second task on the
    * same node.
    */
-  private static boolean isOnePerNode(YamlNode.Mapping deploy, ComposeService parsed) {
+  private static boolean isOnePerNode(Mapping deploy, ComposeService parsed) {
     return YamlTreeEdits.child(deploy, "placement")
             .flatMap(placement -> placement.entry("max_replicas_per_node"))
             .isPresent()

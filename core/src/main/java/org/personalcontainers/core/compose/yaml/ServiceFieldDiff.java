@@ -157,11 +157,11 @@ public record ServiceFieldDiff(Version before, Version after) {
     boolean networkMapping = section.equals("networks") && item.scalar().isEmpty();
     String text = networkMapping ? (key(item) + " " + inline(item)).strip() : inline(item);
     List<String> parts = List.of(text.split(":", -1));
-    String source = networkMapping ? key(item) : text(item, "source").orElse(parts.getFirst());
+    String source = networkMapping ? key(item) : item.textAt("source").orElse(parts.getFirst());
     String id =
         switch (section) {
-          case "ports" -> text(item, "target").orElse(parts.getLast()).replaceFirst("/.*", "");
-          case "volumes" -> text(item, "target").orElse(parts.get(Math.min(1, parts.size() - 1)));
+          case "ports" -> item.textAt("target").orElse(parts.getLast()).replaceFirst("/.*", "");
+          case "volumes" -> item.textAt("target").orElse(parts.get(Math.min(1, parts.size() - 1)));
           default -> source;
         };
     String definition =
@@ -187,10 +187,6 @@ public record ServiceFieldDiff(Version before, Version after) {
             ? node.items().stream().map(ServiceFieldDiff::inline)
             : children(node).map(child -> key(child) + "=" + inline(child));
     return node.text().orElseGet(() -> parts.collect(Collectors.joining(" ")));
-  }
-
-  private static Optional<String> text(ComposeNode node, String key) {
-    return node.textAt(key);
   }
 
   private static Stream<ComposeNode> children(ComposeNode node) {

@@ -108,11 +108,8 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
         YamlTreeEdits.without(YamlTreeEdits.without(service, SCHEDULE), "restart"),
         "deploy",
         deploy -> {
-          YamlNode.Mapping result =
-              YamlTreeEdits.with(
-                  deploy,
-                  "replicas",
-                  new YamlNode.Scalar(deploy.position(), "0", YamlNode.Style.PLAIN));
+          var scalar = new YamlNode.Scalar(deploy.position(), "0", YamlNode.Style.PLAIN);
+          YamlNode.Mapping result = YamlTreeEdits.with(deploy, "replicas", scalar);
           result =
               put(
                   result,

@@ -11,7 +11,7 @@ import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SanitizedSource;
-import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
 /** Reads the top-level extension keys {@code x-notes} and {@code x-registry-login}. */
@@ -53,15 +53,13 @@ public final class StackExtensions {
     return text.contains(REGISTRY_LOGIN);
   }
 
-  static void validate(
-      YamlNode.Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {
+  static void validate(Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {
     parseNotes(tree, normalizer);
     parseLogin(tree, normalizer, diagnostics);
   }
 
   interface Parser<T> {
-    Optional<T> parse(
-        YamlNode.Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics);
+    Optional<T> parse(Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics);
   }
 
   /** Errors are ignored, because {@link ComposeYaml#parse} has reported them. */
@@ -72,14 +70,14 @@ public final class StackExtensions {
       return Optional.empty();
     }
     ComposeDiagnostics diagnostics = new ComposeDiagnostics(context, context);
-    YamlNode.Mapping tree = new YamlTreeReader(lines, context).read();
+    Mapping tree = new YamlTreeReader(lines, context).read();
     VariableValues all = ComposeYaml.withDefaults(text, values);
     Interpolator interpolator =
         new Interpolator(name -> all.find(name).map(filter), new DollarSignLocator(lines), context);
     return parser.parse(tree, new ComposeNormalizer(interpolator, diagnostics), diagnostics);
   }
 
-  private static Optional<String> parseNotes(YamlNode.Mapping tree, ComposeNormalizer normalizer) {
+  private static Optional<String> parseNotes(Mapping tree, ComposeNormalizer normalizer) {
     return normalize(tree, NOTES, ValueSchema.ScalarType.TEXT, normalizer)
         .flatMap(ComposeNode::text)
         .map(notes -> notes.replaceAll("[\\p{Cc}&&[^\\n]]", " ").strip())
@@ -87,7 +85,7 @@ public final class StackExtensions {
   }
 
   private static Optional<RegistryCredential> parseLogin(
-      YamlNode.Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {
+      Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {
     ComposeNode login = normalize(tree, REGISTRY_LOGIN, LOGIN_SCHEMA, normalizer).orElse(null);
     if (login == null) {
       return Optional.empty();
@@ -112,7 +110,7 @@ public final class StackExtensions {
   }
 
   private static Optional<ComposeNode> normalize(
-      YamlNode.Mapping tree, String key, ValueSchema schema, ComposeNormalizer normalizer) {
+      Mapping tree, String key, ValueSchema schema, ComposeNormalizer normalizer) {
     KeyPath path = KeyPath.ROOT.key(key);
     return tree.entry(key)
         .flatMap(entry -> normalizer.normalize(path, schema, entry.value()))

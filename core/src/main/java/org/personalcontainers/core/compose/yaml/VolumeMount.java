@@ -121,7 +121,7 @@ public record VolumeMount(
   }
 
   /** Normalizes the path as Docker does. */
-  static Optional<HostPath> hostPath(String source) {
+  public static Optional<HostPath> hostPath(String source) {
     try {
       return Optional.of(new HostPath(Path.of(source).normalize().toString()));
     } catch (IllegalArgumentException e) {

@@ -14,6 +14,7 @@ import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlNode.Style;
 
 /** Edits immutable YAML trees. Each method returns a new tree. */
@@ -24,15 +25,15 @@ final class YamlTreeEdits {
     return new YamlNode.Scalar(position, text, Style.QUOTED);
   }
 
-  static YamlNode.Mapping empty(SourcePosition position) {
-    return new YamlNode.Mapping(position, Map.of(), Extent.COMPLETE);
+  static Mapping empty(SourcePosition position) {
+    return new Mapping(position, Map.of(), Extent.COMPLETE);
   }
 
-  static YamlNode.Mapping with(YamlNode.Mapping mapping, Map<String, Entry> entries) {
-    return new YamlNode.Mapping(mapping.position(), entries, mapping.extent());
+  static Mapping with(Mapping mapping, Map<String, Entry> entries) {
+    return new Mapping(mapping.position(), entries, mapping.extent());
   }
 
-  static YamlNode.Mapping with(YamlNode.Mapping mapping, String key, YamlNode value) {
+  static Mapping with(Mapping mapping, String key, YamlNode value) {
     Map<String, Entry> entries = new LinkedHashMap<>(mapping.byKey());
     entries.put(key, new Entry(key, mapping.position(), value));
     return with(mapping, entries);
@@ -49,41 +50,37 @@ final class YamlTreeEdits {
     return entries;
   }
 
-  static YamlNode.Mapping without(YamlNode.Mapping mapping, String key) {
+  static Mapping without(Mapping mapping, String key) {
     Map<String, Entry> entries = new LinkedHashMap<>(mapping.byKey());
     entries.remove(key);
     return with(mapping, entries);
   }
 
-  static YamlNode.Mapping retainKeys(YamlNode.Mapping mapping, Set<String> keys) {
+  static Mapping retainKeys(Mapping mapping, Set<String> keys) {
     Map<String, Entry> entries = new LinkedHashMap<>(mapping.byKey());
     entries.keySet().retainAll(keys);
     return with(mapping, entries);
   }
 
   /** Sets the key unless it is present. */
-  static YamlNode.Mapping withDefault(YamlNode.Mapping mapping, String key, String text) {
+  static Mapping withDefault(Mapping mapping, String key, String text) {
     return mapping.entry(key).isPresent()
         ? mapping
         : with(mapping, key, text(mapping.position(), text));
   }
 
   /** Transforms the mapping under the key, starting from an empty one if the key is absent. */
-  static YamlNode.Mapping update(
-      YamlNode.Mapping mapping, String key, UnaryOperator<YamlNode.Mapping> change) {
+  static Mapping update(Mapping mapping, String key, UnaryOperator<Mapping> change) {
     return with(mapping, key, change.apply(child(mapping, key).orElse(empty(mapping.position()))));
   }
 
-  static YamlNode.Mapping updateService(
-      YamlNode.Mapping document, String name, UnaryOperator<YamlNode.Mapping> change) {
+  static Mapping updateService(Mapping document, String name, UnaryOperator<Mapping> change) {
     return update(document, "services", services -> update(services, name, change));
   }
 
   /** Transforms each service of a document. The function gets it as a node and as a mapping. */
-  static YamlNode.Mapping mapServices(
-      YamlNode.Mapping document,
-      BiFunction<ComposeNode, YamlNode.Mapping, YamlNode.Mapping> change) {
-    Optional<YamlNode.Mapping> services = child(document, "services");
+  static Mapping mapServices(Mapping document, BiFunction<ComposeNode, Mapping, Mapping> change) {
+    Optional<Mapping> services = child(document, "services");
     if (services.isEmpty()) {
       return document;
     }
@@ -91,22 +88,18 @@ final class YamlTreeEdits {
     entries.replaceAll(
         (name, entry) -> {
           ComposeNode node = new ComposeNode(KeyPath.ROOT.key("services").key(name), entry.value());
-          return entry.value() instanceof YamlNode.Mapping service
+          return entry.value() instanceof Mapping service
               ? new Entry(name, entry.position(), change.apply(node, service))
               : entry;
         });
     return with(document, "services", with(services.get(), entries));
   }
 
-  static Optional<YamlNode.Mapping> child(YamlNode.Mapping mapping, String key) {
-    return mapping
-        .at(key)
-        .filter(YamlNode.Mapping.class::isInstance)
-        .map(YamlNode.Mapping.class::cast);
+  static Optional<Mapping> child(Mapping mapping, String key) {
+    return mapping.at(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
   }
 
-  static YamlNode.Mapping withSetting(
-      YamlNode.Mapping mapping, String key, String name, String value) {
+  static Mapping withSetting(Mapping mapping, String key, String name, String value) {
     return withSettings(mapping, key, Map.of(name, value));
   }
 
@@ -114,16 +107,14 @@ final class YamlTreeEdits {
    * Adds settings under the key, in mapping syntax ({@code a: b}) or list syntax ({@code - a=b}).
    * Existing settings take precedence.
    */
-  static YamlNode.Mapping withSettings(
-      YamlNode.Mapping mapping, String key, Map<String, String> settings) {
+  static Mapping withSettings(Mapping mapping, String key, Map<String, String> settings) {
     Optional<YamlNode> list = mapping.at(key);
     return list.isPresent() && list.get() instanceof YamlNode.Sequence sequence
         ? with(mapping, key, withItems(sequence, settings))
         : update(mapping, key, child -> withEntries(child, settings));
   }
 
-  private static YamlNode.Mapping withEntries(
-      YamlNode.Mapping child, Map<String, String> settings) {
+  private static Mapping withEntries(Mapping child, Map<String, String> settings) {
     Map<String, Entry> entries = new LinkedHashMap<>(child.byKey());
     settings.forEach(
         (name, value) ->
@@ -151,7 +142,7 @@ final class YamlTreeEdits {
   }
 
   /** Appends an item to the list under the key, creating the list if needed. */
-  static YamlNode.Mapping withItem(YamlNode.Mapping mapping, String key, String text) {
+  static Mapping withItem(Mapping mapping, String key, String text) {
     Optional<YamlNode> list = mapping.at(key);
     List<YamlNode> items = new ArrayList<>();
     if (list.isPresent() && list.get() instanceof YamlNode.Sequence existing) {
@@ -163,7 +154,7 @@ final class YamlTreeEdits {
   }
 
   /** Removes a setting under the key, in mapping or list syntax. */
-  static YamlNode.Mapping withoutSetting(YamlNode.Mapping mapping, String key, String name) {
+  static Mapping withoutSetting(Mapping mapping, String key, String name) {
     return mapping
         .at(key)
         .map(
@@ -171,7 +162,7 @@ final class YamlTreeEdits {
                 switch (list) {
                   case YamlNode.Sequence sequence ->
                       with(mapping, key, withoutItem(sequence, name));
-                  case YamlNode.Mapping child -> with(mapping, key, without(child, name));
+                  case Mapping child -> with(mapping, key, without(child, name));
                   case YamlNode.Scalar _, YamlNode.Invalid _ -> mapping;
                 })
         .orElse(mapping);

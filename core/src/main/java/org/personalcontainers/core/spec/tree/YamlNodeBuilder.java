@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
+import org.personalcontainers.core.spec.tree.YamlNode.Scalar;
 
 /** Builds a mapping or a list from parser events. */
 sealed interface YamlNodeBuilder {
@@ -27,7 +28,7 @@ sealed interface YamlNodeBuilder {
    */
   private static YamlNode asTruncated(YamlNode last) {
     boolean spansLines =
-        last instanceof YamlNode.Scalar scalar
+        last instanceof Scalar scalar
             && scalar.style() == YamlNode.Style.PLAIN
             && scalar.text().contains(" ");
     return spansLines ? new YamlNode.Invalid(last.position()) : last;
@@ -100,7 +101,7 @@ sealed interface YamlNodeBuilder {
 
     private void add(YamlNode keyNode, YamlNode value, ParseContext context) {
       switch (keyNode) {
-        case YamlNode.Scalar scalar -> add(scalar, value, context);
+        case Scalar scalar -> add(scalar, value, context);
         case YamlNode.Invalid _ -> {}
         case YamlNode.Mapping _, YamlNode.Sequence _ -> rejectKey(keyNode, context);
       }
@@ -115,7 +116,7 @@ sealed interface YamlNodeBuilder {
           "use key: value, and quote strings that start with { or [");
     }
 
-    private void add(YamlNode.Scalar scalar, YamlNode value, ParseContext context) {
+    private void add(Scalar scalar, YamlNode value, ParseContext context) {
       Entry first = entries.get(scalar.text());
       if (first != null) {
         context.add(
@@ -148,7 +149,7 @@ sealed interface YamlNodeBuilder {
       switch (value) {
         case YamlNode.Mapping mapping -> merged.add(mapping);
         case YamlNode.Sequence sequence -> sequence.items().forEach(item -> merge(item, context));
-        case YamlNode.Scalar scalar ->
+        case Scalar scalar ->
             context.add(
                 path,
                 scalar.position(),
@@ -170,7 +171,7 @@ sealed interface YamlNodeBuilder {
           lastKey,
           (_, entry) ->
               new Entry(entry.key(), entry.position(), YamlNodeBuilder.asTruncated(entry.value())));
-      if (key.isPresent() && key.get() instanceof YamlNode.Scalar scalar) {
+      if (key.isPresent() && key.get() instanceof Scalar scalar) {
         YamlNode value = new YamlNode.Invalid(scalar.position());
         entries.putIfAbsent(scalar.text(), new Entry(scalar.text(), scalar.position(), value));
       }
@@ -195,9 +196,7 @@ sealed interface YamlNodeBuilder {
 
     @Override
     public KeyPath nextPath() {
-      return key.isPresent() && key.get() instanceof YamlNode.Scalar scalar
-          ? path.key(scalar.text())
-          : path;
+      return key.isPresent() && key.get() instanceof Scalar scalar ? path.key(scalar.text()) : path;
     }
   }
 }

@@ -24,6 +24,7 @@ import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 
 /** Parses the {@code nodes} section. */
@@ -53,8 +54,7 @@ final class NodesParser {
   }
 
   PartialNodeSpecs parse(MappingReader root) {
-    Optional<YamlNode.Mapping> mapping =
-        root.mapping(ClusterSpecParser.NODES, "nodes: {" + EXAMPLE + "}");
+    Optional<Mapping> mapping = root.mapping(ClusterSpecParser.NODES, "nodes: {" + EXAMPLE + "}");
     PartialNodeSpecs parsed =
         mapping
             .map(this::parseNodes)
@@ -73,7 +73,7 @@ final class NodesParser {
     return parsed;
   }
 
-  private PartialNodeSpecs parseNodes(YamlNode.Mapping mapping) {
+  private PartialNodeSpecs parseNodes(Mapping mapping) {
     List<PartialNodeSpec> nodes =
         mapping.entries().stream().takeWhile(_ -> !context.isFull()).map(this::node).toList();
     return new PartialNodeSpecs(nodes, mapping.byKey().keySet(), mapping.extent());
@@ -83,8 +83,7 @@ final class NodesParser {
     KeyPath path = KeyPath.ROOT.key(ClusterSpecParser.NODES).key(entry.key());
     Optional<NodeName> name = name(path, entry);
     String example = path.last() + ": {address: " + exampleAddress(entry.value()) + "}";
-    Optional<YamlNode.Mapping> mapping =
-        MappingReader.mapping(context, path, entry.value(), example);
+    Optional<Mapping> mapping = MappingReader.mapping(context, path, entry.value(), example);
     Optional<MappingReader> fields =
         mapping.map(keys -> new MappingReader(context, path, keys, KEYS.names()));
     return new PartialNodeSpec(
@@ -117,8 +116,8 @@ final class NodesParser {
 
   private SortedMap<LabelName, String> labels(MappingReader node) {
     SortedMap<LabelName, String> labels = new TreeMap<>();
-    Optional<YamlNode.Mapping> mapping = node.mapping(LABELS, "labels: {media: \"true\"}");
-    for (Entry entry : mapping.map(YamlNode.Mapping::entries).orElse(List.of())) {
+    Optional<Mapping> mapping = node.mapping(LABELS, "labels: {media: \"true\"}");
+    for (Entry entry : mapping.map(Mapping::entries).orElse(List.of())) {
       KeyPath path = node.path(LABELS).key(entry.key());
       Optional<LabelName> name = NamedEntries.key(context, path, entry, NodesParser::label);
       Optional<String> value = NamedEntries.text(context, path, entry);

@@ -9,8 +9,8 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
-import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 
 /** Parses the {@code stacks} section. */
 record StacksParser(ParseContext context) {
@@ -23,9 +23,8 @@ record StacksParser(ParseContext context) {
 
   SortedMap<StackName, StackSpec> parse(MappingReader root) {
     SortedMap<StackName, StackSpec> stacks = new TreeMap<>();
-    Optional<YamlNode.Mapping> mapping =
-        root.mapping(ClusterSpecParser.STACKS, "stacks: {" + EXAMPLE + "}");
-    for (Entry entry : mapping.map(YamlNode.Mapping::entries).orElse(List.of())) {
+    Optional<Mapping> mapping = root.mapping(ClusterSpecParser.STACKS, "stacks: {" + EXAMPLE + "}");
+    for (Entry entry : mapping.map(Mapping::entries).orElse(List.of())) {
       stack(root.path(ClusterSpecParser.STACKS).key(entry.key()), entry)
           .ifPresent(stack -> stacks.put(stack.name(), stack));
     }
@@ -51,8 +50,8 @@ record StacksParser(ParseContext context) {
   }
 
   void settings(MappingReader stack, String key, SortedMap<SettingName, String> settings) {
-    Optional<YamlNode.Mapping> mapping = stack.mapping(key, key + ": {traefik_version: v3.7.15}");
-    for (Entry entry : mapping.map(YamlNode.Mapping::entries).orElse(List.of())) {
+    Optional<Mapping> mapping = stack.mapping(key, key + ": {traefik_version: v3.7.15}");
+    for (Entry entry : mapping.map(Mapping::entries).orElse(List.of())) {
       KeyPath path = stack.path(key).key(entry.key());
       Optional<SettingName> name = NamedEntries.key(context, path, entry, SettingName::new);
       Optional<String> value = NamedEntries.text(context, path, entry);

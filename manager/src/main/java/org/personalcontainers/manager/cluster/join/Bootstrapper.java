@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.personalcontainers.core.api.BootstrapMessages;
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.JoinKeyList.CreateRequest;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.health.DiagnosticResult;
@@ -49,9 +49,8 @@ import org.personalcontainers.transport.join.Nonce;
  */
 public final class Bootstrapper {
   /** The lifetime of the join key used for bootstrap starts at bootstrap. */
-  private static final JoinKeyList.CreateRequest DEFAULT_KEY_OPTIONS =
-      new JoinKeyList.CreateRequest(
-          Optional.of(Duration.ofHours(24).toSeconds()), Optional.empty());
+  private static final CreateRequest DEFAULT_KEY_OPTIONS =
+      new CreateRequest(Optional.of(Duration.ofHours(24).toSeconds()), Optional.empty());
 
   private static final String MANAGER_LANE = "manager";
 
@@ -200,7 +199,7 @@ public final class Bootstrapper {
         unknown.stream().map(FileProblem::withRemedyLine).toList());
   }
 
-  private Result create(BootstrapProposal draft, JoinKeyList.CreateRequest keyOptions)
+  private Result create(BootstrapProposal draft, CreateRequest keyOptions)
       throws InterruptedException {
     BootstrapClaim claim =
         new BootstrapClaim(
@@ -276,7 +275,7 @@ public final class Bootstrapper {
   }
 
   private List<DocumentWrite> writes(
-      BootstrapProposal draft, BootstrapClaim claim, JoinKeyList.CreateRequest keyOptions) {
+      BootstrapProposal draft, BootstrapClaim claim, CreateRequest keyOptions) {
     byte[] id = new byte[8];
     random.nextBytes(id);
     ClusterId cluster = new ClusterId(draft.spec().cluster() + "-" + HexFormat.of().formatHex(id));

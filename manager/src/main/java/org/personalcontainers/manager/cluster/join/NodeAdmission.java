@@ -272,24 +272,19 @@ public final class NodeAdmission {
    */
   public Result admit(NodeName name, Optional<KeyFingerprint> expectedKey, String actor)
       throws InterruptedException {
-    return AdmissionRecord.of(store.documents(), name).isPresent()
-        ? withSingleRequest(
-            name,
-            expectedKey,
-            request -> new Result.Rejected(request.reason(), "for usage, run: pcctl node --help"))
-        : withSingleRequest(
-            name,
-            expectedKey,
-            request ->
-                toResult(
-                    store.change(
-                        new AdmitNodeChange(
-                            store,
-                            clock,
-                            request.candidate(),
-                            request.key(),
-                            Optional.empty(),
-                            actor))));
+    boolean known = AdmissionRecord.of(store.documents(), name).isPresent();
+    return withSingleRequest(
+        name,
+        expectedKey,
+        request -> {
+          if (known) {
+            return new Result.Rejected(request.reason(), "for usage, run: pcctl node --help");
+          }
+          var change =
+              new AdmitNodeChange(
+                  store, clock, request.candidate(), request.key(), Optional.empty(), actor);
+          return toResult(store.change(change));
+        });
   }
 
   /**

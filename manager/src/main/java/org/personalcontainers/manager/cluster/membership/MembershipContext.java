@@ -14,7 +14,6 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.manager.cluster.join.ClusterCaRecords;
 import org.personalcontainers.manager.cluster.membership.RaftMembershipController.Services;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
@@ -83,10 +82,6 @@ final class MembershipContext {
     return services.stopwatch().start(services.self().node().value(), name);
   }
 
-  private Fence fence() {
-    return state.fence(term);
-  }
-
   void recordEvent(EventType type, NodeName node, String message) {
     services.eventLog().record(type, EventSubject.node(node), message);
   }
@@ -142,10 +137,8 @@ final class MembershipContext {
    * removed.
    */
   private Optional<NodeSpec> spec(NodeName node) {
-    return state
-        .spec()
-        .node(node)
-        .or(() -> specFromRaftAddress(node).filter(_ -> !isRemoved(node)));
+    var spec = state.spec();
+    return spec.node(node).or(() -> specFromRaftAddress(node).filter(_ -> !isRemoved(node)));
   }
 
   private Optional<NodeSpec> specFromRaftAddress(NodeName node) {
@@ -158,7 +151,7 @@ final class MembershipContext {
   private ManagerStatus sendAndVerify(NodeSpec node, MemberCommand.Action action)
       throws IOException {
     ManagerStatus status =
-        services.client().send(node, fence(), new MemberCommand(node.name(), action));
+        services.client().send(node, state.fence(term), new MemberCommand(node.name(), action));
     if (!status.node().equals(node.name())) {
       throw new IOException("it identifies itself as " + status.node());
     }
@@ -171,7 +164,7 @@ final class MembershipContext {
    */
   boolean tryStop(NodeName node) {
     try {
-      services.client().stop(spec(node).orElseThrow(), fence());
+      services.client().stop(spec(node).orElseThrow(), state.fence(term));
       return true;
     } catch (IOException e) {
       logProblem("cannot stop the manager on " + node + ": " + e.getMessage());

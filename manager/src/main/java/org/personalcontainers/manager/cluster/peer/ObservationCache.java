@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -77,11 +76,7 @@ final class ObservationCache {
 
   static PeerBroadcast.Observations fullUpdate(ReconcilePass pass) {
     SortedMap<NodeName, Observation> nodes = pass.input().observations();
-    return new PeerBroadcast.Observations(pass.term(), nodes, keys(nodes));
-  }
-
-  private static SortedSet<NodeName> keys(SortedMap<NodeName, Observation> nodes) {
-    return new TreeSet<>(nodes.keySet());
+    return new PeerBroadcast.Observations(pass.term(), nodes, new TreeSet<>(nodes.keySet()));
   }
 
   private static PeerBroadcast.Observations deltaUpdate(
@@ -98,7 +93,8 @@ final class ObservationCache {
                 changed.put(node, current);
               }
             });
-    return new PeerBroadcast.Observations(pass.term(), changed, keys(pass.input().observations()));
+    return new PeerBroadcast.Observations(
+        pass.term(), changed, new TreeSet<>(pass.input().observations().keySet()));
   }
 
   /** Clears the durations, so that the passing of time does not count as a change. */

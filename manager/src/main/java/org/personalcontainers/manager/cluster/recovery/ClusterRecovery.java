@@ -61,18 +61,9 @@ import org.personalcontainers.manager.workload.stack.VolumePins;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Diagnoses the cluster from this manager, and replaces its store after a confirmation. */
-public final class ClusterRecovery {
-  private final ApiContext context;
-  private final NodeName self;
-  private final AgentConnector agents;
+public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector agents) {
 
   private record Findings(RecoveryDiagnosis diagnosis, RecoveredState recovered) {}
-
-  public ClusterRecovery(ApiContext context, NodeName self, AgentConnector agents) {
-    this.context = context;
-    this.self = self;
-    this.agents = agents;
-  }
 
   public RecoveryDiagnosis diagnose(RequestContext request) {
     try {
@@ -396,10 +387,8 @@ public final class ClusterRecovery {
       }
       List<NodeName> survivors =
           Stream.concat(Stream.of(self), next.spec().nodes().keySet().stream()).distinct().toList();
-      return operations
-          .withStarted(
-              new OperationTask.RecoverCluster(survivors, lost), attribution.by(), revision)
-          .stamped(attribution.at());
+      var task = new OperationTask.RecoverCluster(survivors, lost);
+      return operations.withStarted(task, attribution.by(), revision).stamped(attribution.at());
     }
 
     /** Returns all documents of the new store, which replaces a Raft group with these members. */

@@ -261,17 +261,14 @@ public record SpecStackDeployer(
       DeployStackRequest request,
       Optional<StackRevision> before,
       String cause) {
+    var stacks = state.stacks();
     SpecStackSettings specSettings =
         SpecStackSettings.of(state.spec(), name)
             .withVariables(
-                state.spec(),
-                state.stacks(),
-                name,
-                request.text(),
-                new VariableValues(request.values()));
+                state.spec(), stacks, name, request.text(), new VariableValues(request.values()));
     Optional<StackStatus> existing = observed.apply(name);
     StackRevisionRetention retention =
-        new StackRevisionRetention(repository, name, existing, observed, state.stacks());
+        new StackRevisionRetention(repository, name, existing, observed, stacks);
     try {
       DeployRequestParser.Parsed parsed =
           new DeployRequestParser(

@@ -125,14 +125,11 @@ public record SpecUpdater(ApiContext context) {
                           .trySend(
                               node, AgentEndpoints.CHECK_VIP.call(it), AgentConnector.TIMEOUT));
       if (result.isPresent()) {
-        result
-            .get()
-            .problem()
-            .ifPresent(
-                problem -> {
-                  throw ApiException.unprocessable(
-                      "ingress.vip: " + problem + "; nothing was changed", FloatingAddress.REMEDY);
-                });
+        var problem = result.get().problem();
+        if (problem.isPresent()) {
+          throw ApiException.unprocessable(
+              "ingress.vip: " + problem.get() + "; nothing was changed", FloatingAddress.REMEDY);
+        }
         return;
       }
     }

@@ -1,5 +1,8 @@
 package org.personalcontainers.manager.control.agents;
 
+import static org.personalcontainers.transport.agent.AgentEndpoints.OBSERVE;
+import static org.personalcontainers.transport.agent.AgentEndpoints.WITHIN;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -67,8 +70,8 @@ final class AgentClient {
       FenceSigner signer,
       DiskRollbackDetector rollbackDetector) {
     var call =
-        AgentEndpoints.fenced(AgentEndpoints.OBSERVE, fence)
-            .with(AgentEndpoints.WITHIN, maxAgeMillis)
+        AgentEndpoints.fenced(OBSERVE, fence)
+            .with(WITHIN, maxAgeMillis)
             .with(AgentEndpoints.REVOKED, revokedKeys.toString())
             .withOptional(AgentEndpoints.SIGNATURE, signer.sign(fence));
     try {
@@ -85,10 +88,7 @@ final class AgentClient {
    * observation if a new one is slow, because Docker and Gluster are slow without quorum.
    */
   static Observation observeReadOnly(BoundedHttpClient agent, Duration timeout) {
-    var call =
-        AgentEndpoints.OBSERVE
-            .with(AgentEndpoints.WITHIN, 1000L)
-            .with(AgentEndpoints.LATEST_AFTER, 1L);
+    var call = OBSERVE.with(WITHIN, 1000L).with(AgentEndpoints.LATEST_AFTER, 1L);
     try {
       return decode(agent.call(call, timeout)).observation();
     } catch (IOException | DecodeException e) {
@@ -130,10 +130,7 @@ final class AgentClient {
    * @return the new hash, or empty if nothing changed
    */
   static Optional<String> watch(BoundedHttpClient agent, String hash) throws IOException {
-    var call =
-        AgentEndpoints.OBSERVE
-            .with(ApiParameters.HASH, hash)
-            .with(ApiParameters.WAIT, LONG_POLL_SECONDS);
+    var call = OBSERVE.with(ApiParameters.HASH, hash).with(ApiParameters.WAIT, LONG_POLL_SECONDS);
     ClientResponse response = agent.call(call, WATCH_TIMEOUT);
     return response.status() == 204
         ? Optional.empty()

@@ -61,12 +61,8 @@ public record NodeSurvey(
           health(agent),
           AgentClient.observeReadOnly(agent, TIMEOUT));
     } catch (IOException e) {
-      return new NodeSurvey(
-          false,
-          false,
-          Optional.empty(),
-          Optional.empty(),
-          new Observation.Unreachable(String.valueOf(e.getMessage()), Duration.ZERO));
+      var unreachable = new Observation.Unreachable(String.valueOf(e.getMessage()), Duration.ZERO);
+      return new NodeSurvey(false, false, Optional.empty(), Optional.empty(), unreachable);
     }
   }
 

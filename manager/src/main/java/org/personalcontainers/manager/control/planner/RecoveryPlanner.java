@@ -10,7 +10,7 @@ import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.RecoverCluster;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -31,7 +31,7 @@ import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.StorageStep.ResetLostNode;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
 
@@ -43,14 +43,14 @@ final class RecoveryPlanner implements ResourcePlanner {
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
     for (Operation operation : input.ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.RecoverCluster task) {
+      if (operation.task() instanceof RecoverCluster task) {
         plan(new OperationSteps(operation, input, builder), task);
       }
     }
     new LostNodePlanner(input, builder).plan();
   }
 
-  private static void plan(OperationSteps steps, OperationTask.RecoverCluster task) {
+  private static void plan(OperationSteps steps, RecoverCluster task) {
     PlanningInput input = steps.input();
     NodeName survivor = task.survivors().getFirst();
     if (!task.lostNodes().isEmpty() && input.swarm().isEmpty()) {
@@ -110,8 +110,7 @@ final class RecoveryPlanner implements ResourcePlanner {
         .map(volume -> "waiting for the status of volume " + volume.name());
   }
 
-  private static Optional<String> storagePhase(
-      PlanningInput input, OperationTask.RecoverCluster task) {
+  private static Optional<String> storagePhase(PlanningInput input, RecoverCluster task) {
     Ledger ledger = input.ledger();
     return glusterVolumes(input)
         .flatMap(volume -> volumePhase(input, task, volume).stream())
@@ -129,7 +128,7 @@ final class RecoveryPlanner implements ResourcePlanner {
   }
 
   private static Optional<String> volumePhase(
-      PlanningInput input, OperationTask.RecoverCluster task, VolumeSpec volume) {
+      PlanningInput input, RecoverCluster task, VolumeSpec volume) {
     return switch (SurvivingBricks.of(input, task.lostNodes(), volume.name()).outcome()) {
       case UNKNOWN -> Optional.of("checking the remaining brick of volume " + volume.name());
       case MINORITY -> Optional.of("removing the lost bricks from volume " + volume.name());
@@ -145,15 +144,14 @@ final class RecoveryPlanner implements ResourcePlanner {
     };
   }
 
-  private static String result(PlanningInput input, OperationTask.RecoverCluster task) {
+  private static String result(PlanningInput input, RecoverCluster task) {
     return glusterVolumes(input)
         .filter(volume -> !isAvailable(input, task, volume))
         .map(volume -> "; volume " + volume.name() + " has no copy left and stays unavailable")
         .collect(Collectors.joining("", "the cluster is recovered", ""));
   }
 
-  private static boolean isAvailable(
-      PlanningInput input, OperationTask.RecoverCluster task, VolumeSpec volume) {
+  private static boolean isAvailable(PlanningInput input, RecoverCluster task, VolumeSpec volume) {
     return SurvivingBricks.of(input, task.lostNodes(), volume.name()).outcome()
         == SurvivingBricks.Outcome.MAJORITY;
   }
@@ -185,9 +183,7 @@ final class RecoveryPlanner implements ResourcePlanner {
       Optional<PeerId> peer =
           status.pool().ifKnown().map(GlusterPool::self).filter(_ -> usesGluster);
       Optional<Step> reset =
-          RunningSteps.on(input, node)
-              .filter(StorageStep.ResetLostNode.class::isInstance)
-              .findAny();
+          RunningSteps.on(input, node).filter(ResetLostNode.class::isInstance).findAny();
       if (reset.isPresent()) {
         builder.addWaiting(subject, node, new Reason.Busy(reset.get()));
       } else if (input.ledger().operations().recovery().isPresent()) {
@@ -200,7 +196,7 @@ final class RecoveryPlanner implements ResourcePlanner {
           && (!usesGluster || hasNoGlusterState(status))) {
         builder.add(subject, new WriteLedger(new LedgerEntry.LostNodeCleared(node)));
       } else {
-        builder.add(subject, new StorageStep.ResetLostNode(node, peer));
+        builder.add(subject, new ResetLostNode(node, peer));
       }
     }
 

@@ -27,14 +27,11 @@ import org.personalcontainers.core.step.SwarmStep;
 final class StackPlanner implements ResourcePlanner {
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
-    input
-        .swarm()
-        .map(view -> StackPrerequisites.of(view, input))
-        .ifPresent(
-            prerequisites -> {
-              plan(input.stacks(), prerequisites, builder);
-              reportOutdated(input, builder);
-            });
+    var prerequisites = input.swarm().map(view -> StackPrerequisites.of(view, input));
+    if (prerequisites.isPresent()) {
+      plan(input.stacks(), prerequisites.get(), builder);
+      reportOutdated(input, builder);
+    }
   }
 
   /**

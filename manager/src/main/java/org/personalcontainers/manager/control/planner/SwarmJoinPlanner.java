@@ -24,6 +24,7 @@ import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.SwarmStep.RemoveMember;
 import org.personalcontainers.core.step.WriteLedger;
 
 /**
@@ -252,8 +253,7 @@ final class SwarmJoinPlanner {
       if (stale) {
         builder.add(
             SUBJECT,
-            new SwarmStep.RemoveMember(
-                view.via(), member.id(), member.hostname(), member.version()));
+            new RemoveMember(view.via(), member.id(), member.hostname(), member.version()));
       }
     }
   }
@@ -326,15 +326,13 @@ final class SwarmJoinPlanner {
       PlanSubject subject = PlanSubject.Kind.SWARM_MEMBER.named(member.hostname());
       if (member.role() == SwarmRole.MANAGER) {
         builder.addWaiting(subject, demotion(member));
-      } else if (isUp(member) && member.availability() != Availability.DRAIN) {
+      } else if (!member.isDown() && member.availability() != Availability.DRAIN) {
         builder.add(subject, drain(member));
       } else {
-        builder.add(subject, removal(member));
+        builder.add(
+            subject,
+            new RemoveMember(view.via(), member.id(), member.hostname(), member.version()));
       }
-    }
-
-    private static boolean isUp(SwarmNode member) {
-      return !member.isDown();
     }
 
     /**
@@ -352,11 +350,6 @@ final class SwarmJoinPlanner {
     private SwarmStep drain(SwarmNode member) {
       return new SwarmStep.SetAvailability(
           view.via(), member.id(), member.hostname(), Availability.DRAIN, member.version());
-    }
-
-    private SwarmStep removal(SwarmNode member) {
-      return new SwarmStep.RemoveMember(
-          view.via(), member.id(), member.hostname(), member.version());
     }
   }
 }

@@ -21,6 +21,7 @@ import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepLock;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.SwarmStep.DemoteNode;
 
 /**
  * Promotes and demotes nodes until the swarm managers match the spec. Avoids an even number of
@@ -57,9 +58,7 @@ final class SwarmManagerPlanner {
   private boolean hasRunningDemotion(SwarmNode manager) {
     return RunningSteps.all(input)
         .anyMatch(
-            step ->
-                step instanceof SwarmStep.DemoteNode demote
-                    && demote.member().equals(manager.id()));
+            step -> step instanceof DemoteNode demote && demote.member().equals(manager.id()));
   }
 
   private List<NodeName> unlisted() {
@@ -285,8 +284,7 @@ final class SwarmManagerPlanner {
 
   private void demote(SwarmNode manager, Optional<NodeName> leaving) {
     NodeName via = ExecutingManagerSelector.select(input, view, leaving).orElse(view.via());
-    SwarmStep step =
-        new SwarmStep.DemoteNode(via, manager.id(), manager.hostname(), manager.version());
+    SwarmStep step = new DemoteNode(via, manager.id(), manager.hostname(), manager.version());
     builder.addGuarded(SUBJECT, step, NodeOutageSafetyCheck.checkDemotion(input, manager));
   }
 

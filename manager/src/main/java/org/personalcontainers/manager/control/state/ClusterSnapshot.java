@@ -46,7 +46,10 @@ public record ClusterSnapshot(
       Optional<CachedObservations> cached) {
     SortedMap<NodeName, Observation> nodes = new TreeMap<>();
     for (NodeName node : state.spec().nodes().keySet()) {
-      nodes.put(node, Optional.ofNullable(observed.get(node)).orElse(notObserved()));
+      nodes.put(
+          node,
+          Optional.ofNullable(observed.get(node))
+              .orElse(new Observation.Unreachable("not observed yet", Duration.ZERO)));
     }
     PlanningInput input = state.planningInput(nodes);
     return new ClusterSnapshot(input, new Planner().plan(input), cached, false, new TreeMap<>());
@@ -68,9 +71,5 @@ public record ClusterSnapshot(
   /** Returns the age of the oldest last known fact, or empty if all facts are current. */
   public Optional<Long> ageSeconds() {
     return slow.values().stream().map(Duration::toSeconds).max(Long::compare);
-  }
-
-  private static Observation notObserved() {
-    return new Observation.Unreachable("not observed yet", Duration.ZERO);
   }
 }

@@ -32,6 +32,7 @@ import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.store.StoreResult.NotLeader;
 import org.personalcontainers.manager.store.StoredDocument;
 
 /** Gives API threads access to this manager's reconciler and store. */
@@ -177,8 +178,7 @@ public final class RaftClusterAccess implements ClusterAccess {
                     ClusterStateDocument.write(
                         ClusterStateDocument.read(document).withNextEpoch(), document.revision()));
     StoreResult outcome =
-        next.map(write -> write(List.of(write)))
-            .orElseGet(() -> new StoreResult.NotLeader(Optional.empty()));
+        next.map(write -> write(List.of(write))).orElseGet(() -> new NotLeader(Optional.empty()));
     changeQueue.submit(
         _ -> new StateChangeRequest.Proposal.Rejected("no-op change to wake the reconciler"),
         _ -> {});
@@ -189,9 +189,8 @@ public final class RaftClusterAccess implements ClusterAccess {
   public StoreResult write(List<DocumentWrite> writes) {
     return switch (store.role()) {
       case RaftRole.Leader(long term) -> store.commit(term, writes);
-      case RaftRole.Follower(var leader, long term) ->
-          new StoreResult.NotLeader(Optional.of(leader));
-      case RaftRole.NoLeader none -> new StoreResult.NotLeader(Optional.empty());
+      case RaftRole.Follower(var leader, long term) -> new NotLeader(Optional.of(leader));
+      case RaftRole.NoLeader none -> new NotLeader(Optional.empty());
     };
   }
 

@@ -71,12 +71,10 @@ final class BackupHealthCheck implements HealthCheck {
                       "Old backups could not be deleted: " + failure.message() + ".",
                       "Fix the cause. The next scheduled backup tries again."));
     }
+    var ledger = input.cluster().ledger();
     for (Optional<StackName> stack : targets) {
       stack
-          .flatMap(
-              name ->
-                  new StackRepository(input.documents())
-                      .interruptedRestore(input.cluster().ledger(), name))
+          .flatMap(name -> new StackRepository(input.documents()).interruptedRestore(ledger, name))
           .ifPresent(
               restore ->
                   findings.warning(

@@ -179,12 +179,9 @@ final class DiskHealthCheck implements HealthCheck {
               .flatMap(name -> disks(name).stream())
               .filter(disk -> disk.volumes().contains(volume) && rejectsBrickWrites(disk))
               .count();
+      var cluster = input.cluster();
       return !isGluster(volume)
-          || input
-              .cluster()
-              .volume(volume)
-              .filter(it -> 2 * rejecting >= it.bricks().size())
-              .isPresent();
+          || cluster.volume(volume).filter(it -> 2 * rejecting >= it.bricks().size()).isPresent();
     }
 
     private String describeInodes(Disk disk) {
@@ -208,11 +205,9 @@ final class DiskHealthCheck implements HealthCheck {
                 + node
                 + ". With --all, it also deletes the images of stopped stacks, even those that cannot be pulled again.");
       }
+      var volumes = input.cluster().spec().storage().volumes();
       disk.volumes().stream()
-          .flatMap(
-              name ->
-                  Optional.ofNullable(input.cluster().spec().storage().volumes().get(name))
-                      .stream())
+          .flatMap(name -> Optional.ofNullable(volumes.get(name)).stream())
           .forEach(
               volume ->
                   steps.add(

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.api.VolumeStatusList;
+import org.personalcontainers.core.api.VolumeStatusList.HealProgress;
 import org.personalcontainers.core.spec.VolumeName;
 
 /** Estimates the speed of heals from recent numbers of pending files. Thread-safe. */
@@ -21,8 +21,7 @@ final class HealRateTracker {
   private record Sample(Instant time, int files) {}
 
   /** Records the number of pending files, and returns the progress unless it is zero. */
-  synchronized Optional<VolumeStatusList.HealProgress> update(
-      VolumeName volume, Instant now, int files) {
+  synchronized Optional<HealProgress> update(VolumeName volume, Instant now, int files) {
     if (files == 0) {
       samples.remove(volume);
       return Optional.empty();
@@ -43,7 +42,7 @@ final class HealRateTracker {
             ? Optional.empty()
             : Optional.of(healed * 1000.0 / elapsed.toMillis());
     return Optional.of(
-        new VolumeStatusList.HealProgress(
+        new HealProgress(
             files,
             perSecond.map(rate -> (long) Math.ceil(rate * 60)),
             perSecond.map(rate -> (long) Math.ceil(files / rate))));

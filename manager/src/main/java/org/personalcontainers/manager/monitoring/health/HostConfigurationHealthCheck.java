@@ -27,11 +27,9 @@ final class HostConfigurationHealthCheck implements HealthCheck {
   public void check(HealthInput input, FindingCollector findings) {
     ClusterSpec spec = input.cluster().spec();
     SortedMap<NodeName, MachineStatus> machines = new TreeMap<>();
-    input
-        .cluster()
-        .statuses()
-        .forEach(
-            (node, status) -> status.machine().ifKnown().ifPresent(it -> machines.put(node, it)));
+    var statuses = input.cluster().statuses();
+    statuses.forEach(
+        (node, status) -> status.machine().ifKnown().ifPresent(it -> machines.put(node, it)));
     machines.forEach(
         (node, machine) ->
             machine

@@ -21,13 +21,9 @@ import org.personalcontainers.manager.workload.stack.StackRepository;
 final class IngressHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    input
-        .cluster()
-        .spec()
-        .ingress()
-        .vip()
-        .ifPresent(vip -> checkVip(vip, input.cluster(), findings));
-    Optional<InternalIngress> internal = input.cluster().spec().ingress().internal();
+    var spec = input.cluster().spec();
+    spec.ingress().vip().ifPresent(vip -> checkVip(vip, input.cluster(), findings));
+    Optional<InternalIngress> internal = spec.ingress().internal();
     internal.ifPresent(config -> checkListeners(config, input, findings));
     for (InternalIngressCheck.Mismatch mismatch :
         InternalIngressCheck.mismatches(input.cluster(), new StackRepository(input.documents()))) {

@@ -1,9 +1,10 @@
 package org.personalcontainers.manager.monitoring.health;
 
+import static org.personalcontainers.core.health.FindingCode.OPERATION_FAILED;
+
 import java.time.Duration;
 import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
@@ -42,7 +43,7 @@ final class OperationHealthCheck implements HealthCheck {
     if (required
         || failed.finishedAt().filter(input.now().minus(INFO_DURATION)::isBefore).isPresent()) {
       findings.add(
-          FindingCode.OPERATION_FAILED,
+          OPERATION_FAILED,
           required ? Severity.WARNING : Severity.INFO,
           EventSubject.Kind.OPERATION.named(failed.id()),
           "Operation %s (%s) failed: %s."
@@ -62,10 +63,7 @@ final class OperationHealthCheck implements HealthCheck {
     return item.reason() instanceof Reason.NeedsOperator needs
         && needs
             .retry()
-            .filter(
-                id ->
-                    findings.has(
-                        EventSubject.Kind.OPERATION.named(id), FindingCode.OPERATION_FAILED))
+            .filter(id -> findings.has(EventSubject.Kind.OPERATION.named(id), OPERATION_FAILED))
             .isPresent();
   }
 }

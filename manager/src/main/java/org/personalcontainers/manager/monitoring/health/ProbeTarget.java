@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackCatalogue;
@@ -64,30 +65,22 @@ sealed interface ProbeTarget {
   static List<ProbeTarget> of(
       StackName stack, ContentHash content, ComposeFile file, List<NodeSpec> ingressNodes) {
     List<ProbeTarget> targets = new ArrayList<>();
-    file.services()
-        .forEach(
-            (name, service) -> {
-              if (StackCatalogue.INGRESS_STACKS.contains(stack)
-                  && new RenderedServices(file).hasHostPort(name)) {
-                ingressNodes.forEach(node -> targets.add(new Ingress(stack, content, name, node)));
-              }
-              SortedMap<String, String> labels = service.metadata().deployLabels();
-              Optional<String> healthPath =
-                  IngressCheck.of(name, labels).flatMap(IngressCheck::healthPath);
-              Set<CertificateDomain> internal = TraefikHostNames.internalNames(labels);
-              TraefikHostNames.routedPaths(labels)
-                  .forEach(
-                      (host, path) ->
-                          targets.add(
-                              new Route(
-                                  stack,
-                                  content,
-                                  name,
-                                  host.value(),
-                                  healthPath.orElse(path),
-                                  healthPath.isPresent(),
-                                  internal.contains(host))));
-            });
+    for (ComposeService service : file.services().values()) {
+      ServiceName name = service.name();
+      if (StackCatalogue.INGRESS_STACKS.contains(stack)
+          && new RenderedServices(file).hasHostPort(name)) {
+        ingressNodes.forEach(node -> targets.add(new Ingress(stack, content, name, node)));
+      }
+      SortedMap<String, String> labels = service.metadata().deployLabels();
+      Optional<String> health = IngressCheck.of(name, labels).flatMap(IngressCheck::healthPath);
+      Set<CertificateDomain> internalNames = TraefikHostNames.internalNames(labels);
+      for (var route : TraefikHostNames.routedPaths(labels).entrySet()) {
+        String host = route.getKey().value();
+        String path = health.orElse(route.getValue());
+        boolean internal = internalNames.contains(route.getKey());
+        targets.add(new Route(stack, content, name, host, path, health.isPresent(), internal));
+      }
+    }
     return targets;
   }
 }

@@ -142,10 +142,8 @@ final class ServiceHealthCheck implements HealthCheck {
           return true;
         }
       }
-      List<NodeName> down =
-          input.cluster().spec().nodes().keySet().stream()
-              .filter(findings::explainsOutageOf)
-              .toList();
+      var nodes = input.cluster().spec().nodes();
+      List<NodeName> down = nodes.keySet().stream().filter(findings::explainsOutageOf).toList();
       if (down.isEmpty()
           || input.open().stream().anyMatch(open -> open.subject().equals(subject()))) {
         return false;

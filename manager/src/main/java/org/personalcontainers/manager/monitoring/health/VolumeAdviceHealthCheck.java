@@ -2,7 +2,7 @@ package org.personalcontainers.manager.monitoring.health;
 
 import java.util.List;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.status.Brick;
+import org.personalcontainers.core.status.GlusterVolume;
 
 /** Gives advice on volumes that work, but put data at risk. */
 final class VolumeAdviceHealthCheck implements HealthCheck {
@@ -65,7 +65,7 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
             .input()
             .cluster()
             .volume(volume.name())
-            .filter(found -> found.bricks().stream().allMatch(Brick::isOnline))
+            .filter(GlusterVolume::allBricksOnline)
             .filter(
                 found ->
                     found

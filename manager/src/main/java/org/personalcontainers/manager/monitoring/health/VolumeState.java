@@ -138,9 +138,7 @@ record VolumeState(
 
   /** Returns the backlog, unless Gluster counts no files. The bricks' indexes can be outdated. */
   int pendingFiles() {
-    return views.stream().allMatch(view -> view.pendingHeals().equals(Fact.known(0)))
-        ? 0
-        : backlog();
+    return views.stream().allMatch(GlusterVolume::isHealed) ? 0 : backlog();
   }
 
   /** Lists paths within the volume. Containers choose them, so they can contain any character. */

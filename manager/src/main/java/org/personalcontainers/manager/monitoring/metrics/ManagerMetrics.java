@@ -29,6 +29,7 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
+import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.state.ClusterAccess;
@@ -295,23 +296,14 @@ public final class ManagerMetrics implements RequestHandler {
   private static List<Row<?>> brickRows(PlanningInput input) {
     List<Row<?>> rows = new ArrayList<>();
     for (VolumeName name : input.spec().storage().volumes().keySet()) {
-      input
-          .volume(name)
-          .ifPresent(
-              volume -> {
-                for (Brick.State state : Brick.State.values()) {
-                  long count =
-                      volume.bricks().stream().filter(brick -> brick.state() == state).count();
-                  rows.add(
-                      Row.of(
-                          Tags.of(
-                              "volume",
-                              name.value(),
-                              "state",
-                              state.name().toLowerCase(Locale.ROOT)),
-                          count));
-                }
-              });
+      Optional<List<Brick>> bricks = input.volume(name).map(GlusterVolume::bricks);
+      if (bricks.isPresent()) {
+        for (Brick.State state : Brick.State.values()) {
+          long count = bricks.get().stream().filter(brick -> brick.state() == state).count();
+          String label = state.name().toLowerCase(Locale.ROOT);
+          rows.add(Row.of(Tags.of("volume", name.value(), "state", label), count));
+        }
+      }
     }
     return rows;
   }

@@ -3,6 +3,7 @@ package org.personalcontainers.manager.monitoring.status;
 import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.ClusterStatus.ManagerState;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.manager.store.FollowerProgress;
@@ -23,26 +24,22 @@ public record ManagerView(ClusterAccess cluster, NodeName self) {
         .toList();
   }
 
-  private ClusterStatus.ManagerState status(NodeName member) {
+  private ManagerState status(NodeName member) {
     return switch (cluster.raftRole()) {
       case RaftRole.Leader leader ->
-          member.equals(self) ? ClusterStatus.ManagerState.LEADER : statusFromHeartbeats(member);
+          member.equals(self) ? ManagerState.LEADER : statusFromHeartbeats(member);
       case RaftRole.Follower(var leader, long term) ->
-          member.equals(leader.node())
-              ? ClusterStatus.ManagerState.LEADER
-              : statusFromGroupView(member);
+          member.equals(leader.node()) ? ManagerState.LEADER : statusFromGroupView(member);
       case RaftRole.NoLeader none -> statusFromGroupView(member);
     };
   }
 
-  private ClusterStatus.ManagerState statusFromHeartbeats(NodeName member) {
+  private ManagerState statusFromHeartbeats(NodeName member) {
     boolean reachable =
         cluster.followers().entrySet().stream()
             .filter(follower -> follower.getKey().node().equals(member))
             .anyMatch(follower -> !isUnreachable(follower.getValue()));
-    return reachable
-        ? ClusterStatus.ManagerState.REACHABLE
-        : ClusterStatus.ManagerState.UNREACHABLE;
+    return reachable ? ManagerState.REACHABLE : ManagerState.UNREACHABLE;
   }
 
   static boolean isUnreachable(FollowerProgress follower) {
@@ -50,9 +47,9 @@ public record ManagerView(ClusterAccess cluster, NodeName self) {
   }
 
   /** Only the leader has heartbeats from all members, so other managers use the group view. */
-  private ClusterStatus.ManagerState statusFromGroupView(NodeName member) {
+  private ManagerState statusFromGroupView(NodeName member) {
     return member.equals(self) || cluster.peers().connected().contains(member)
-        ? ClusterStatus.ManagerState.REACHABLE
-        : ClusterStatus.ManagerState.UNREACHABLE;
+        ? ManagerState.REACHABLE
+        : ManagerState.UNREACHABLE;
   }
 }

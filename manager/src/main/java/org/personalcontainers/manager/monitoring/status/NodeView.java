@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.ClusterStatus.NodeState;
 import org.personalcontainers.core.api.NodeDetails;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
@@ -53,7 +54,7 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
   }
 
   private static ClusterStatus.Node withSource(ClusterStatus.Node node, NodeName source) {
-    boolean healthy = node.state() == ClusterStatus.NodeState.READY && node.note().isEmpty();
+    boolean healthy = node.state() == NodeState.READY && node.note().isEmpty();
     String note = healthy ? "last observed by " + source : node.note();
     return node.with(note, node.activities());
   }
@@ -90,10 +91,8 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
   private ClusterStatus.Node fromSpec(NodeSpec node) {
     Optional<SwarmNode> member = input.member(node.name());
     SortedMap<LabelName, String> labels = member.map(NodeView::labels).orElse(node.labels());
-    ClusterStatus.NodeState reachability =
-        input.status(node.name()).isPresent()
-            ? ClusterStatus.NodeState.READY
-            : ClusterStatus.NodeState.UNREACHABLE;
+    NodeState reachability =
+        input.status(node.name()).isPresent() ? NodeState.READY : NodeState.UNREACHABLE;
     return new ClusterStatus.Node(
         node.name(),
         Optional.of(node.address()),
@@ -118,9 +117,7 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
     return new ClusterStatus.Node(
         member.hostname(),
         Optional.of(member.address()),
-        input.isRemoved(member.hostname())
-            ? ClusterStatus.NodeState.REMOVING
-            : ClusterStatus.NodeState.UNMANAGED,
+        input.isRemoved(member.hostname()) ? NodeState.REMOVING : NodeState.UNMANAGED,
         "",
         Optional.of(member.role()),
         Optional.of(member.availability()),

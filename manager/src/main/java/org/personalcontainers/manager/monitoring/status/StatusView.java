@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.ClusterStatus.CacheInfo;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.health.HealthReport;
@@ -46,9 +47,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             new ManagerView(cluster, self).all(),
             snapshot
                 .cached()
-                .map(
-                    cached ->
-                        new ClusterStatus.CacheInfo(cached.source(), cached.age().toSeconds())),
+                .map(cached -> new CacheInfo(cached.source(), cached.age().toSeconds())),
             nodes,
             List.of(),
             next,
@@ -121,7 +120,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
 
   private static ClusterStatus with(
       String hash,
-      Optional<ClusterStatus.CacheInfo> cached,
+      Optional<CacheInfo> cached,
       List<ClusterStatus.Node> nodes,
       ClusterStatus status) {
     return new ClusterStatus(
@@ -146,7 +145,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
   private static String withoutVolatileFields(ClusterStatus status) {
     return with(
             "",
-            status.cached().map(cached -> new ClusterStatus.CacheInfo(cached.by(), 0)),
+            status.cached().map(cached -> new CacheInfo(cached.by(), 0)),
             status.nodes().stream().map(StatusView::withoutVolatileFields).toList(),
             status)
         .toString();

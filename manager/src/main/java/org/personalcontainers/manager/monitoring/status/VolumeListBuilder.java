@@ -43,7 +43,7 @@ public record VolumeListBuilder(PlanningInput input, List<Finding> findings) {
         state(volume, observed),
         observed.map(GlusterVolume::pendingHeals),
         observed.map(this::bricks).orElseGet(() -> recordedBricks(volume.name())),
-        mounts(volume),
+        input.spec().nodes().keySet().stream().map(node -> mount(node, volume.mount())).toList(),
         findings.stream()
             .filter(
                 finding -> finding.subject().equals(EventSubject.Kind.VOLUME.named(volume.name())))
@@ -145,10 +145,6 @@ public record VolumeListBuilder(PlanningInput input, List<Finding> findings) {
 
   private Optional<VolumeRecord> volumeRecord(VolumeName name) {
     return Optional.ofNullable(input.ledger().volumes().get(name));
-  }
-
-  private List<VolumeList.NodeMount> mounts(VolumeSpec volume) {
-    return input.spec().nodes().keySet().stream().map(node -> mount(node, volume.mount())).toList();
   }
 
   private VolumeList.NodeMount mount(NodeName node, HostPath mountPoint) {

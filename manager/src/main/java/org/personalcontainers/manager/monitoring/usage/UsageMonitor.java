@@ -243,11 +243,9 @@ public final class UsageMonitor {
 
   private MonitoredNode connect(NodeSpec node) {
     AgentSource<UsageCounters> source = connector.apply(node);
+    var meter = new UsageMeter(node.name(), source, window, MAX_CURRENT_WINDOW);
     return new MonitoredNode(
-        node,
-        source,
-        new UsageMeter(node.name(), source, window, MAX_CURRENT_WINDOW),
-        new UsageMeter(node.name(), source, window, UsageSeries.STEP));
+        node, source, meter, new UsageMeter(node.name(), source, window, UsageSeries.STEP));
   }
 
   /** The average usage of one node or service in each step. 24 hours take 1.2 KB per quantity. */

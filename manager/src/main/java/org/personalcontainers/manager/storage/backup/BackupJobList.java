@@ -200,11 +200,8 @@ final class BackupJobList {
                   .flatMap(
                       service -> current.flatMap(it -> it.renderedServices().replicas(service)))
                   .equals(Optional.of(0));
-      add(
-          new BackupJob.SavePart(run, stack, part, live, optional),
-          part.location(),
-          nodeOf(part),
-          movable);
+      var job = new BackupJob.SavePart(run, stack, part, live, optional);
+      add(job, part.location(), nodeOf(part), movable);
     }
     SortedMap<ServiceName, String> images = new TreeMap<>();
     current
@@ -253,11 +250,8 @@ final class BackupJobList {
                         "to make one, run: pcctl backup run"));
     for (SavedPart saved : repository.manifest(last.id()).parts()) {
       if (saved.snapshot().isPresent()) {
-        add(
-            new BackupJob.TestPart(saved, round),
-            Optional.empty(),
-            nodeOfService(saved.part()),
-            true);
+        var job = new BackupJob.TestPart(saved, round);
+        add(job, Optional.empty(), nodeOfService(saved.part()), true);
       }
     }
     return progress(false, List.of());
@@ -269,11 +263,8 @@ final class BackupJobList {
       revisions.put(
           name, data.repository().revisions(name).stream().map(StackRevision::number).toList());
     }
-    add(
-        new BackupJob.Forget(spec.keep(), spec.timeZone(), revisions),
-        Optional.empty(),
-        repository.node(),
-        true);
+    var job = new BackupJob.Forget(spec.keep(), spec.timeZone(), revisions);
+    add(job, Optional.empty(), repository.node(), true);
     return progress(false, List.of());
   }
 
@@ -291,11 +282,8 @@ final class BackupJobList {
           path + " is a whole mount",
           "choose a file or a directory in it, or restore the whole stack");
     }
-    add(
-        new BackupJob.RestorePath(place.saved(), target, place.path(), ".restored-" + backup),
-        target.location(),
-        nodeOf(target),
-        false);
+    var job = new BackupJob.RestorePath(place.saved(), target, place.path(), ".restored-" + backup);
+    add(job, target.location(), nodeOf(target), false);
     return progress(false, currentVolumes());
   }
 
@@ -451,11 +439,9 @@ final class BackupJobList {
                           .flatMap(part -> part.target().location().stream())
                           .filter(DataLocation.Shared.class::isInstance)
                           .findFirst();
-                  add(
-                      new BackupJob.CheckRestore(parts, stack.isPresent() && !action.replaces()),
-                      mount,
-                      node,
-                      false);
+                  var job =
+                      new BackupJob.CheckRestore(parts, stack.isPresent() && !action.replaces());
+                  add(job, mount, node, false);
                 });
         yield progress(false, List.of());
       }
@@ -483,12 +469,10 @@ final class BackupJobList {
                     || state.spec().nodes().containsKey(local.node()))
         .forEach(part -> parts.merge(part.location(), part, BackupPart::union));
     save(List.copyOf(parts.values()), BackupAction.Reason.RESTORE, true);
+    var blocks = state.ledger().blocks();
     Stream<BlockVolumeGroup> left =
         restoration.volumes().stream()
-            .filter(
-                group ->
-                    group.volumes().stream()
-                        .anyMatch(state.ledger().blocks().volumes()::containsKey));
+            .filter(group -> group.volumes().stream().anyMatch(blocks.volumes()::containsKey));
     return progress(true, Stream.concat(currentVolumes().stream(), left).toList());
   }
 }

@@ -214,13 +214,11 @@ public record BackupService(ApiContext context) {
   /** Each node backs up its own volumes, so all must reach the same repository. */
   void requireOnAllNodes(RepositoryAccess access, Predicate<RepositoryQuery.Found> isUsable) {
     PlanningInput input = context.lastPass().input();
+    var query = new RepositoryQuery(access);
     var found =
         context
             .agents()
-            .sendToAll(
-                input,
-                AgentEndpoints.CHECK_REPOSITORY.call(new RepositoryQuery(access)),
-                AgentConnector.TIMEOUT);
+            .sendToAll(input, AgentEndpoints.CHECK_REPOSITORY.call(query), AgentConnector.TIMEOUT);
     for (NodeName node : input.statuses().keySet()) {
       RepositoryQuery.Found here =
           found.computeIfAbsent(node, _ -> new RepositoryClient(context, access, node).check());

@@ -88,12 +88,10 @@ public record ClusterRestorer(ApiContext context) {
     List<BackupList.Item> backups = backups(all, own, manifest, warnings);
     if (!request.isDryRun()) {
       addDocuments(manifest.export().documents());
-      configure(
-          request,
+      var access =
           new RepositoryAccess(
-              unnamed.repository(), unnamed.password(), unnamed.environment(), own.cluster()),
-          current,
-          spec);
+              unnamed.repository(), unnamed.password(), unnamed.environment(), own.cluster());
+      configure(request, access, current, spec);
     }
     List<BackupAction> actions =
         backups.stream().map(backup -> action(backup, manifest.export())).toList();

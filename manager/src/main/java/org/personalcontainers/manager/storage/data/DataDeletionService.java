@@ -14,6 +14,7 @@ import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.DeleteData;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -77,8 +78,7 @@ public record DataDeletionService(ApiContext context) {
       throws InterruptedException {
     OperationService operations = new OperationService(context);
     for (Operation running : context.state().ledger().operations().running()) {
-      if (running.task() instanceof OperationTask.DeleteData task
-          && task.locations().equals(copies)) {
+      if (running.task() instanceof DeleteData task && task.locations().equals(copies)) {
         return operations.get(running.id());
       }
     }
@@ -103,8 +103,7 @@ public record DataDeletionService(ApiContext context) {
               }
             }
           }
-          return new OperationTask.DeleteData(
-              stack, copies, via, OperationTask.DataTask.Phase.PREPARING);
+          return new DeleteData(stack, copies, via, OperationTask.DataTask.Phase.PREPARING);
         });
   }
 

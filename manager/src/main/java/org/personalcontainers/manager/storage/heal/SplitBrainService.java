@@ -20,6 +20,7 @@ import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.SplitBrainList;
 import org.personalcontainers.core.api.SplitBrainList.Version;
 import org.personalcontainers.core.api.SplitBrainResolution;
+import org.personalcontainers.core.api.SplitBrainResolution.SaveDirectory;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.OperationTask;
@@ -90,8 +91,7 @@ public record SplitBrainService(ApiContext context) {
           "cannot resolve " + first.path() + ": " + first.reason(), first.remedy());
     }
     String saveAs = SAVE_NAME.format(context.clock().instant());
-    List<SplitBrainResolution.SaveDirectory> savedIn =
-        saveDirectories(inspection.reports(), bytesToSave, saveAs);
+    List<SaveDirectory> savedIn = saveDirectories(inspection.reports(), bytesToSave, saveAs);
     OperationTask task = new OperationTask.ResolveSplitBrain(volume, saveAs, choices);
     return new SplitBrainResolution(
         kept,
@@ -143,9 +143,9 @@ public record SplitBrainService(ApiContext context) {
   }
 
   /** The job checks the space again, including the contents of directories. */
-  private static List<SplitBrainResolution.SaveDirectory> saveDirectories(
+  private static List<SaveDirectory> saveDirectories(
       List<Report> reports, Map<NodeName, Long> bytesToSave, String saveAs) {
-    List<SplitBrainResolution.SaveDirectory> directories = new ArrayList<>();
+    List<SaveDirectory> directories = new ArrayList<>();
     for (Report report : reports) {
       BrickLocation brick = report.brick();
       Long bytes = bytesToSave.get(brick.node());
@@ -163,8 +163,7 @@ public record SplitBrainService(ApiContext context) {
             "free some space on that disk, or resolve one file at a time");
       }
       directories.add(
-          new SplitBrainResolution.SaveDirectory(
-              brick.node(), SplitBrainChoice.saveDirectory(brick.path(), saveAs)));
+          new SaveDirectory(brick.node(), SplitBrainChoice.saveDirectory(brick.path(), saveAs)));
     }
     return directories;
   }

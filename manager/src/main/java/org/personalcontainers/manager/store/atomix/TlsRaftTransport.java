@@ -242,14 +242,10 @@ public final class TlsRaftTransport implements RaftTransport {
     }
   }
 
-  private Duration handshakeTimeout() {
-    return limits.acceptor().handshakeTimeout();
-  }
-
   /** Completes the handshake within the deadline, however slowly the peer sends. */
   private SSLSocket handshake(Socket socket, MemberId expected) throws IOException {
     ClusterTls identity = tls.get();
-    try (SocketDeadline _ = SocketDeadline.start(socket, handshakeTimeout())) {
+    try (SocketDeadline _ = SocketDeadline.start(socket, limits.acceptor().handshakeTimeout())) {
       socket.setTcpNoDelay(true);
       SSLSocketFactory factory = managersOnly(identity).getSocketFactory();
       SSLSocket secured =

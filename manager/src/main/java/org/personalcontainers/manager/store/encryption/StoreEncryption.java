@@ -271,10 +271,8 @@ public final class StoreEncryption implements EncryptionKeyHolder {
         int mode, DataEncryptionKey key, byte[] nonce, byte[] header, DocumentName name)
         throws GeneralSecurityException {
       Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-      cipher.init(
-          mode,
-          new SecretKeySpec(key.bytes(), "AES"),
-          new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
+      var spec = new SecretKeySpec(key.bytes(), "AES");
+      cipher.init(mode, spec, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
       cipher.updateAAD(header);
       cipher.updateAAD(name.value().getBytes(StandardCharsets.US_ASCII));
       return cipher;

@@ -32,6 +32,7 @@ import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.events.EventSink;
+import org.personalcontainers.manager.workload.certificates.CertificatePlanner.Action.PlaceOrder;
 import org.personalcontainers.manager.workload.certificates.ChallengeSelector.Selection;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.identity.EcKeys;
@@ -97,7 +98,7 @@ final class CertificatePass {
         CertificatePlanner.plan(clock.instant(), required, current)) {
       baseline = current;
       switch (action) {
-        case CertificatePlanner.Action.PlaceOrder place -> placeIfPossible(place);
+        case PlaceOrder place -> placeIfPossible(place);
         case CertificatePlanner.Action.FinalizeOrder finalizeAction ->
             finalizeIfPossible(finalizeAction);
         case CertificatePlanner.Action.OverLimit(CertificateDomain name, AcmeOrderRecord order) ->
@@ -178,8 +179,7 @@ final class CertificatePass {
     return new PrivateKeyPem(EcKeys.pem(EcKeys.generate().getPrivate()));
   }
 
-  private void placeIfPossible(CertificatePlanner.Action.PlaceOrder action)
-      throws InterruptedException {
+  private void placeIfPossible(PlaceOrder action) throws InterruptedException {
     switch (selectChallenge(action.name())) {
       case Selection.Http01 _ -> place(action, Challenge.HTTP);
       case Selection.Dns01 _ -> place(action, Challenge.DNS);
@@ -197,8 +197,7 @@ final class CertificatePass {
                 .contains(name));
   }
 
-  private void place(CertificatePlanner.Action.PlaceOrder action, Challenge challenge)
-      throws InterruptedException {
+  private void place(PlaceOrder action, Challenge challenge) throws InterruptedException {
     AcmeRequest.Account account = account();
     write(action.name(), action.order());
     baseline = repository();
@@ -345,12 +344,9 @@ final class CertificatePass {
   private void store(
       CertificateDomain name, AcmeOrderRecord.Placement placement, AcmeResponse.Issued issued)
       throws InterruptedException {
+    var certificate = new TlsCertificate(issued.chain(), placement.key());
     CertificateRecord record =
-        new CertificateRecord(
-            new TlsCertificate(issued.chain(), placement.key()),
-            issued.issuer(),
-            issued.from(),
-            issued.until());
+        new CertificateRecord(certificate, issued.issuer(), issued.from(), issued.until());
     Optional<CertificateRecord> old = Optional.ofNullable(repository().certificates().get(name));
     if (old.filter(existing -> !record.canReplace(existing, clock.instant())).isPresent()) {
       handleStagingSuccess(name);

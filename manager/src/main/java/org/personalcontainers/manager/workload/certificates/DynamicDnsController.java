@@ -30,6 +30,8 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.AlertUrl;
+import org.personalcontainers.core.spec.DnsSpec;
+import org.personalcontainers.core.spec.DnsZone;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.DynamicDnsSpec;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -164,33 +166,21 @@ public final class DynamicDnsController {
     SortedSet<DomainName> names = new TreeSet<>(spec.adopt());
     served.stream().filter(name -> !name.isWildcard()).forEach(name -> names.add(name.domain()));
     List<AddressUpdate.Result> results = new ArrayList<>();
-    input
-        .spec()
-        .ingress()
-        .dns()
-        .ifPresent(
-            dns ->
-                dns.zones()
-                    .forEach(
-                        (zone, access) -> {
-                          List<DomainName> own =
-                              names.stream()
-                                  .filter(name -> dns.zoneOf(name).equals(Optional.of(zone)))
-                                  .toList();
-                          results.add(
-                              send(
-                                  access.secret(),
-                                  address,
-                                  secret ->
-                                      new AddressUpdate(
-                                          new SolverConfig.Dns(
-                                              zone, access.provider(), new DnsCredential(secret)),
-                                          input.spec().cluster(),
-                                          address,
-                                          own,
-                                          spec.adopt()),
-                                  zones));
-                        }));
+    DnsSpec dns = input.spec().ingress().dns().orElse(null);
+    if (dns != null) {
+      for (var entry : dns.zones().entrySet()) {
+        DomainName zone = entry.getKey();
+        DnsZone access = entry.getValue();
+        List<DomainName> own =
+            names.stream().filter(name -> dns.zoneOf(name).equals(Optional.of(zone))).toList();
+        Function<String, AddressUpdate> request =
+            secret -> {
+              var solver = new SolverConfig.Dns(zone, access.provider(), new DnsCredential(secret));
+              return new AddressUpdate(solver, input.spec().cluster(), address, own, spec.adopt());
+            };
+        results.add(send(access.secret(), address, request, zones));
+      }
+    }
     spec.urlSecret()
         .ifPresent(
             name ->

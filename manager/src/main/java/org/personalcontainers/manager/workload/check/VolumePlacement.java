@@ -125,12 +125,10 @@ public record VolumePlacement(
         previous.map(old -> NamedVolumes.mounts(old.stack(), stack)).orElse(List.of());
     Map<String, StorageKind> kinds =
         new StorageKindSelector(this, stack, file, before, warnings).select(withoutContent);
+    var spec = input.spec();
     ComposeFile rewritten =
         VolumeRewriter.rewrite(
-            file,
-            stack,
-            kinds,
-            volume -> LocalBindPlan.sharedDirectory(input.spec(), stack, volume));
+            file, stack, kinds, volume -> LocalBindPlan.sharedDirectory(spec, stack, volume));
     for (VolumeMount mount : VolumeMount.all(rewritten, stack)) {
       if (MountStorageView.sharedVolume(input, mount).isPresent()) {
         mount.database().ifPresent(name -> warnings.add(sharedDatabaseWarning(name, mount)));

@@ -64,25 +64,21 @@ public record AddedCatalogue(ApiContext context) {
           name + "/stack.yml is missing or has no services", "check it with pcctl stack check");
     }
     DocumentName document = DocumentName.of(KIND, name);
-    return write(
-        request,
-        name,
-        "added",
+    var write =
         new DocumentWrite.Put(
             document,
             DocumentWrite.revisionIn(context.cluster().documents(), document),
-            DocumentContent.of(content)));
+            DocumentContent.of(content));
+    return write(request, name, "added", write);
   }
 
   public NoBody remove(RequestContext request, StackName name) {
     require(name);
     DocumentName document = DocumentName.of(KIND, name);
-    return write(
-        request,
-        name,
-        "removed",
+    var write =
         new DocumentWrite.Delete(
-            document, DocumentWrite.revisionIn(context.cluster().documents(), document)));
+            document, DocumentWrite.revisionIn(context.cluster().documents(), document));
+    return write(request, name, "removed", write);
   }
 
   private NoBody write(RequestContext request, StackName name, String verb, DocumentWrite write) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.Catalogue;
 import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.DeployStackRequest.BindSource;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.LocalFilePath;
@@ -176,15 +177,11 @@ public record CatalogueStack(
   }
 
   /** As with pcctl, a relative bind mount of an entry starts as an empty directory. */
-  private SortedMap<BindSourcePath, DeployStackRequest.BindSource> emptyDirectories(
-      VariableValues values) {
-    SortedMap<BindSourcePath, DeployStackRequest.BindSource> binds = new TreeMap<>();
+  private SortedMap<BindSourcePath, BindSource> emptyDirectories(VariableValues values) {
+    SortedMap<BindSourcePath, BindSource> binds = new TreeMap<>();
     if (ComposeYaml.parse(name.value(), text, values) instanceof ComposeParseResult.Parsed parsed) {
       for (var path : parsed.file().localBindSources()) {
-        binds.put(
-            path,
-            new DeployStackRequest.BindSource(
-                DeployStackRequest.SourceType.NONE, Optional.empty()));
+        binds.put(path, new BindSource(DeployStackRequest.SourceType.NONE, Optional.empty()));
       }
     }
     return binds;

@@ -29,6 +29,7 @@ import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
+import org.personalcontainers.manager.store.secret.SecretRepository.StoredSecret;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
@@ -58,7 +59,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
       SetSecretRequest request, Precondition precondition, RequestContext apiRequest)
       throws InterruptedException {
     context.lastPass();
-    Optional<SecretRepository.StoredSecret> stored = repository().find(name);
+    Optional<StoredSecret> stored = repository().find(name);
     checkPrecondition(stored, precondition);
     authorizeSet(precondition, apiRequest);
     SecretRecord record = newRecord(validate(request), stored, apiRequest);
@@ -88,14 +89,12 @@ public record SecretUpdater(ApiContext context, SecretName name) {
    * stacks known.
    */
   private final class SetSecretChange implements StateChangeRequest {
-    private final Optional<SecretRepository.StoredSecret> stored;
+    private final Optional<StoredSecret> stored;
     private final SecretRecord record;
     private volatile SecretRollout rollout;
 
     private SetSecretChange(
-        Optional<SecretRepository.StoredSecret> stored,
-        SecretRecord record,
-        SecretRollout preview) {
+        Optional<StoredSecret> stored, SecretRecord record, SecretRollout preview) {
       this.stored = stored;
       this.record = record;
       this.rollout = preview;
@@ -105,8 +104,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     public Proposal apply(ClusterState state) {
       checkQuota(stored, record);
       rollout = SecretRollout.of(context, state, name, record);
-      long revision =
-          stored.map(SecretRepository.StoredSecret::revision).orElse(DocumentWrite.ABSENT);
+      long revision = stored.map(StoredSecret::revision).orElse(DocumentWrite.ABSENT);
       return repository().find(name).equals(stored)
           ? new Proposal.Accepted(rollout.updatedState(), List.of(record.write(name, revision)))
           : new Proposal.Rejected("secret \"" + name + "\" was changed concurrently");
@@ -131,16 +129,14 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     return new SecretRepository(context.cluster().documents());
   }
 
-  private static boolean hasSameValue(
-      Optional<SecretRepository.StoredSecret> stored, SecretRecord record) {
+  private static boolean hasSameValue(Optional<StoredSecret> stored, SecretRecord record) {
     return stored
-        .flatMap(SecretRepository.StoredSecret::record)
+        .flatMap(StoredSecret::record)
         .filter(old -> old.value().equals(record.value()) && old.owner().equals(record.owner()))
         .isPresent();
   }
 
-  private void checkPrecondition(
-      Optional<SecretRepository.StoredSecret> stored, Precondition precondition) {
+  private void checkPrecondition(Optional<StoredSecret> stored, Precondition precondition) {
     if (stored.isEmpty() && precondition == Precondition.MUST_EXIST) {
       throw notFound();
     }
@@ -156,8 +152,8 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
   }
 
-  private void checkQuota(Optional<SecretRepository.StoredSecret> stored, SecretRecord record) {
-    long others = repository().bytes() - stored.map(SecretRepository.StoredSecret::bytes).orElse(0);
+  private void checkQuota(Optional<StoredSecret> stored, SecretRecord record) {
+    long others = repository().bytes() - stored.map(StoredSecret::bytes).orElse(0);
     if (others + record.bytes() > MAX_TOTAL_BYTES) {
       throw ApiException.conflict(
           "the total size of all secrets would exceed the limit of %d bytes"
@@ -172,12 +168,9 @@ public record SecretUpdater(ApiContext context, SecretName name) {
   }
 
   private SecretRecord newRecord(
-      String content, Optional<SecretRepository.StoredSecret> stored, RequestContext apiRequest) {
+      String content, Optional<StoredSecret> stored, RequestContext apiRequest) {
     var created = SecretRecord.of(content, context.clock().instant(), apiRequest.caller(), RANDOM);
-    return stored
-        .flatMap(SecretRepository.StoredSecret::record)
-        .map(created::after)
-        .orElse(created);
+    return stored.flatMap(StoredSecret::record).map(created::after).orElse(created);
   }
 
   /** Validates the size and returns the content in canonical base64. */
@@ -239,7 +232,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
   }
 
   private Proposal removal(ClusterState state) {
-    SecretRepository.StoredSecret stored = repository().find(name).orElseThrow(this::notFound);
+    StoredSecret stored = repository().find(name).orElseThrow(this::notFound);
     checkUnused(state);
     return new Proposal.Accepted(state, List.of(SecretRepository.delete(name, stored)));
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.BackupStatus;
+import org.personalcontainers.core.api.BackupStatus.NotCovered;
 import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ServiceMount;
@@ -43,8 +43,7 @@ public final class BackupCoverage {
    *
    * @param stops whether a label asks to stop the stack
    */
-  public record Covered(
-      List<BackupPart> parts, List<BackupStatus.NotCovered> notCovered, boolean stops) {}
+  public record Covered(List<BackupPart> parts, List<NotCovered> notCovered, boolean stops) {}
 
   public BackupCoverage(StackData data) {
     this.data = data;
@@ -65,7 +64,7 @@ public final class BackupCoverage {
                 .map(BackupLabels::of)
                 .anyMatch(labels -> labels.enabled() && labels.stop());
     List<BackupPart> found = new ArrayList<>();
-    List<BackupStatus.NotCovered> missing = new ArrayList<>();
+    List<NotCovered> missing = new ArrayList<>();
     for (ComposeService service : services) {
       boolean dumps =
           running && !stops && !rendered.replicas(service.name()).equals(Optional.of(0));
@@ -83,7 +82,7 @@ public final class BackupCoverage {
       RenderedServices rendered,
       ComposeService service,
       boolean dumps,
-      List<BackupStatus.NotCovered> missing) {
+      List<NotCovered> missing) {
     BackupLabels labels = BackupLabels.of(service);
     List<BackupPart> parts = new ArrayList<>();
     for (int i = 0; i < service.resources().mounts().size(); i++) {
@@ -126,9 +125,7 @@ public final class BackupCoverage {
                 () ->
                     (location.isEmpty() ? whyNot(source) : Optional.of(OPTED_OUT))
                         .map(reason -> optsOut ? OPTED_OUT : reason))
-            .ifPresent(
-                reason ->
-                    missing.add(new BackupStatus.NotCovered(Optional.of(stack), name, reason)));
+            .ifPresent(reason -> missing.add(new NotCovered(Optional.of(stack), name, reason)));
       }
     }
     if (dumps
@@ -237,7 +234,7 @@ public final class BackupCoverage {
       }
     }
     List<BackupPart> parts = new ArrayList<>();
-    List<BackupStatus.NotCovered> missing = new ArrayList<>();
+    List<NotCovered> missing = new ArrayList<>();
     ClusterState state = data.state();
     for (VolumeSpec volume : state.spec().storage().sharedVolumes()) {
       String mount = volume.mount().value();
@@ -250,16 +247,14 @@ public final class BackupCoverage {
       if (state.spec().nodes().size() > 1
           && state.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Local) {
         missing.add(
-            new BackupStatus.NotCovered(
+            new NotCovered(
                 Optional.empty(), mount, "each node has its own copy, and only one is backed up"));
       }
     }
     for (var entry : new VolumePins(data.repository().documents()).entries()) {
       if (entry.kind() != StorageKind.SHARED
           && uses.stream().noneMatch(use -> use.mount().volume().equals(entry.volume()))) {
-        missing.add(
-            new BackupStatus.NotCovered(
-                Optional.empty(), entry.volume(), "no stack uses the volume"));
+        missing.add(new NotCovered(Optional.empty(), entry.volume(), "no stack uses the volume"));
       }
     }
     return new Covered(parts, missing, false);
