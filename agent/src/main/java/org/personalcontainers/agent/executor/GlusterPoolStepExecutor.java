@@ -1,7 +1,5 @@
 package org.personalcontainers.agent.executor;
 
-import static org.personalcontainers.agent.executor.StepResults.from;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -109,7 +107,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
                 step.peer() + " is already in the Gluster pool as peer " + peer.id());
       }
     }
-    return switch (from(gluster.probe(step.peer()))) {
+    return switch (StepResults.from(gluster.probe(step.peer()))) {
       case StepResult.Done done -> verifyProbedPeer(step);
       case StepResult other -> other;
     };
@@ -168,7 +166,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     if (result instanceof DaemonResult.Done && !hasOptions) {
       result = gluster.set(step.volume(), step.options());
     }
-    return from(result instanceof DaemonResult.Done ? gluster.start(step.volume()) : result);
+    return StepResults.from(
+        result instanceof DaemonResult.Done ? gluster.start(step.volume()) : result);
   }
 
   private boolean consistsOf(
@@ -225,7 +224,9 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         step.volume(),
         step.bricks(),
         GlusterPoolStepExecutor::isEmpty,
-        () -> from(gluster.create(step.volume(), step.bricks(), step.arbiters(), step.options())));
+        () ->
+            StepResults.from(
+                gluster.create(step.volume(), step.bricks(), step.arbiters(), step.options())));
   }
 
   private StepResult deleteIncomplete(StorageStep.DeleteIncompleteVolume step) {
@@ -247,7 +248,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
             step.volume(),
             List.of(step.emptyBrick()),
             GlusterPoolStepExecutor::isEmpty,
-            () -> from(gluster.delete(step.volume())))
+            () -> StepResults.from(gluster.delete(step.volume())))
         : StepResults.stale(
             "brick %s is on node %s, not on this node"
                 .formatted(step.emptyBrick().path(), step.emptyBrick().node()));
@@ -313,7 +314,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     SortedMap<String, String> actual = volume.options();
     return actual.entrySet().containsAll(step.options().entrySet())
         ? StepResults.done()
-        : from(gluster.set(step.volume(), step.options()));
+        : StepResults.from(gluster.set(step.volume(), step.options()));
   }
 
   private StepResult stopAndDelete(GlusterVolume volume) {
@@ -321,7 +322,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         volume.state() == GlusterVolume.State.STARTED
             ? gluster.stop(volume.name())
             : new DaemonResult.Done();
-    return from(stopped instanceof DaemonResult.Done ? gluster.delete(volume.name()) : stopped);
+    return StepResults.from(
+        stopped instanceof DaemonResult.Done ? gluster.delete(volume.name()) : stopped);
   }
 
   private StepResult start(GlusterVolume volume) {
@@ -329,7 +331,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         volume.state() == GlusterVolume.State.STARTED
             && !volume.hasSelfHealOffline()
             && volume.bricks().stream().noneMatch(brick -> brick.state() == Brick.State.OFFLINE);
-    return running ? StepResults.done() : from(gluster.start(volume.name()));
+    return running ? StepResults.done() : StepResults.from(gluster.start(volume.name()));
   }
 
   private StepResult replace(
@@ -347,7 +349,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     }
     StepAction replaceBrick =
         () ->
-            from(
+            StepResults.from(
                 gluster.replace(
                     step.volume(),
                     hostOf(old.orElseThrow(), pool),
@@ -379,7 +381,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         step.bricks(),
         GlusterPoolStepExecutor::isEmpty,
         () ->
-            from(
+            StepResults.from(
                 gluster.addBricks(step.volume(), step.bricks(), step.replicas(), step.arbiters())));
   }
 
@@ -406,7 +408,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
       return StepResults.retry("files of volume " + step.volume() + " are pending heal");
     }
     return remaining.stream().allMatch(Brick::isOnline)
-        ? from(gluster.removeBricks(step.volume(), step.bricks(), step.replicas(), hosts))
+        ? StepResults.from(
+            gluster.removeBricks(step.volume(), step.bricks(), step.replicas(), hosts))
         : StepResults.stale("a remaining brick of volume " + step.volume() + " is not online");
   }
 
@@ -420,11 +423,11 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
 
   private StepResult detach(StorageStep.DetachPeer step, GlusterPool pool) {
     GlusterPeer peer = pool.peers().get(step.expected());
-    return peer == null ? StepResults.done() : from(gluster.detach(peer.hostname()));
+    return peer == null ? StepResults.done() : StepResults.from(gluster.detach(peer.hostname()));
   }
 
   private StepResult heal(GlusterVolume volume) {
     boolean healed = volume.replicas() == 1 || volume.isHealed();
-    return healed ? StepResults.done() : from(gluster.heal(volume.name()));
+    return healed ? StepResults.done() : StepResults.from(gluster.heal(volume.name()));
   }
 }

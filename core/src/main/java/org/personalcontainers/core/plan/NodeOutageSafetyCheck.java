@@ -345,7 +345,7 @@ public final class NodeOutageSafetyCheck {
   /** If only this peer's brick is offline, all pending heals are for that brick. */
   private static boolean isOnlyOfflineBrick(GlusterVolume volume, PeerId peer) {
     return volume.bricks().stream()
-        .allMatch(brick -> (brick.isOnline()) != brick.host().equals(peer));
+        .allMatch(brick -> brick.isOnline() != brick.host().equals(peer));
   }
 
   private static void checkHeals(GlusterVolume volume, List<String> reasons) {
