@@ -6,7 +6,9 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
@@ -15,7 +17,7 @@ import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.DataLocation;
-import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner.Exited;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 
@@ -49,7 +51,7 @@ final class DataJobs {
   /** The exit code is 1 if a running service deletes a file at the same time. */
   long du(String unit, Path directory) throws IOException {
     List<String> argv = List.of("du", "--summarize", unit, directory.toString());
-    if (context.runner().run(Duration.ofDays(1), argv) instanceof CommandRunner.Exited exited
+    if (context.runner().run(Duration.ofDays(1), argv) instanceof Exited exited
         && exited.stdout().contains("\t")) {
       return Long.parseLong(exited.stdout().substring(0, exited.stdout().indexOf('\t')));
     }
@@ -237,8 +239,7 @@ final class DataJobs {
 
   boolean isMounted(HostPath point) {
     List<String> test = List.of("mountpoint", "--quiet", point.value());
-    return context.runner().run(STOP_TIMEOUT, test) instanceof CommandRunner.Exited(int code, _, _)
-        && code == 0;
+    return context.runner().run(STOP_TIMEOUT, test) instanceof Exited(int code, _, _) && code == 0;
   }
 
   private static void requireDirectory(Path path) throws IOException {
@@ -257,5 +258,53 @@ final class DataJobs {
       return body;
     }
     throw new IOException("Docker did not respond: " + DockerResults.reason(response));
+  }
+
+  /** Copies a directory with rsync: owners, modes, ACLs, extended attributes, links and holes. */
+  record FileTreeCopy(Path from, Path to, JobContext context) {
+    /** The filters omit attributes that belong to a file system or a host, and not to the file. */
+    private static final List<String> RSYNC =
+        List.of(
+            "rsync",
+            "--archive",
+            "--hard-links",
+            "--acls",
+            "--xattrs",
+            "--numeric-ids",
+            "--filter=-x system.*",
+            "--filter=-x security.selinux",
+            "--filter=-x trusted.g[lf]*",
+            "--filter=-x trusted.afr.*",
+            "--filter=-x btrfs.*");
+
+    /** After a power cut, a file can have the right size and time without its content. */
+    void copy() throws IOException {
+      rsync("--ignore-times", "--inplace", "--sparse");
+    }
+
+    /** Reads all files on both sides. Gluster's bricks can disagree on the times of directories. */
+    void verify() throws IOException {
+      Optional<String> difference =
+          rsync(
+                  "--dry-run",
+                  "--checksum",
+                  "--delete",
+                  "--omit-dir-times",
+                  "--omit-link-times",
+                  "--out-format=%i %n")
+              .lines()
+              .findFirst();
+      if (difference.isPresent()) {
+        throw new IOException(
+            "the copy differs from the source; rsync reports: " + difference.get());
+      }
+    }
+
+    private String rsync(String... options) throws IOException {
+      List<String> argv = new ArrayList<>(RSYNC);
+      argv.addAll(List.of(options));
+      argv.addAll(List.of(from + "/", to + "/"));
+      return context.run(argv.toArray(String[]::new));
+    }
   }
 }

@@ -19,7 +19,6 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.BrickRootContent;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
@@ -28,6 +27,7 @@ import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.StorageStep.RemoveBricks;
 
 /** Executes steps that are a transaction across the whole Gluster pool. */
 record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem host) {
@@ -91,7 +91,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
           withVolume(replace.volume(), replace.expected(), v -> replace(replace, v, pool));
       case StorageStep.AddBricks add ->
           withVolume(add.volume(), add.expected(), volume -> addBricks(add, volume, pool));
-      case StorageStep.RemoveBricks remove ->
+      case RemoveBricks remove ->
           withVolume(remove.volume(), remove.expected(), v -> removeBricks(remove, v, pool));
       case StorageStep.DetachPeer detach -> detach(detach, pool);
       case StorageStep.HealVolume heal -> withVolume(heal.volume(), heal.expected(), this::heal);
@@ -172,10 +172,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
 
   private boolean consistsOf(
       GlusterVolume volume, List<BrickLocation> locations, GlusterPool pool) {
-    if (volume.bricks().size() != locations.size()) {
-      return false;
-    }
-    return locations.stream().allMatch(location -> brickAt(volume, location, pool).isPresent());
+    return volume.bricks().size() == locations.size()
+        && locations.stream().allMatch(location -> brickAt(volume, location, pool).isPresent());
   }
 
   private Optional<Brick> brickAt(GlusterVolume volume, BrickLocation location, GlusterPool pool) {
@@ -252,11 +250,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
             GlusterPoolStepExecutor::isEmpty,
             () -> StepResults.from(gluster.delete(step.volume())))
         : StepResults.stale(
-            "brick "
-                + step.emptyBrick().path()
-                + " is on node "
-                + step.emptyBrick().node()
-                + ", not on this node");
+            "brick %s is on node %s, not on this node"
+                .formatted(step.emptyBrick().path(), step.emptyBrick().node()));
   }
 
   /** Checks only the bricks on this node. Gluster checks the others on their own nodes. */
@@ -349,10 +344,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     }
     if (hasNew || !hasOld) {
       return StepResults.stale(
-          "volume "
-              + step.volume()
-              + " does not have the expected bricks for replacing "
-              + step.oldBrick().path());
+          "volume %s does not have the expected bricks for replacing %s"
+              .formatted(step.volume(), step.oldBrick().path()));
     }
     StepAction replaceBrick =
         () ->
@@ -392,8 +385,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
                 gluster.addBricks(step.volume(), step.bricks(), step.replicas(), step.arbiters())));
   }
 
-  private StepResult removeBricks(
-      StorageStep.RemoveBricks step, GlusterVolume volume, GlusterPool pool) {
+  private StepResult removeBricks(RemoveBricks step, GlusterVolume volume, GlusterPool pool) {
     List<Brick> remaining = new ArrayList<>(volume.bricks());
     Map<NodeName, String> hosts = new HashMap<>();
     for (BrickLocation location : step.bricks()) {
@@ -412,12 +404,10 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
       return bricksChanged(volume);
     }
 
-    if (step.loss() == StorageStep.RemoveBricks.Loss.NONE
-        && volume.bricks().stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
-        && !volume.pendingHeals().equals(Fact.known(0))) {
+    if (step.loss() == RemoveBricks.Loss.NONE && volume.allBricksOnline() && !volume.isHealed()) {
       return StepResults.retry("files of volume " + step.volume() + " are pending heal");
     }
-    return remaining.stream().allMatch(brick -> brick.state() == Brick.State.ONLINE)
+    return remaining.stream().allMatch(Brick::isOnline)
         ? StepResults.from(
             gluster.removeBricks(step.volume(), step.bricks(), step.replicas(), hosts))
         : StepResults.stale("a remaining brick of volume " + step.volume() + " is not online");
@@ -437,7 +427,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
   }
 
   private StepResult heal(GlusterVolume volume) {
-    boolean healed = volume.replicas() == 1 || volume.pendingHeals().equals(Fact.known(0));
+    boolean healed = volume.replicas() == 1 || volume.isHealed();
     return healed ? StepResults.done() : StepResults.from(gluster.heal(volume.name()));
   }
 }

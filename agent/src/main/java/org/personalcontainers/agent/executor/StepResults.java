@@ -42,7 +42,8 @@ final class StepResults {
       case DaemonResult.Done done -> done();
       case DaemonResult.Busy(String reason) -> retry(reason);
       case DaemonResult.Outdated(String reason) -> stale(reason);
-      case DaemonResult.Indeterminate(String reason) -> unknownOutcome(reason);
+      case DaemonResult.Indeterminate(String reason) ->
+          retry("outcome unknown, will check again: " + reason);
     };
   }
 
@@ -51,16 +52,8 @@ final class StepResults {
    * node and only the operator can fix it.
    */
   static StepResult from(DaemonResult result, String remedy) {
-    return switch (result) {
-      case DaemonResult.Rejected(String reason) -> new StepResult.Blocked(reason, remedy);
-      case DaemonResult.Done done -> done();
-      case DaemonResult.Busy(String reason) -> retry(reason);
-      case DaemonResult.Outdated(String reason) -> stale(reason);
-      case DaemonResult.Indeterminate(String reason) -> unknownOutcome(reason);
-    };
-  }
-
-  private static StepResult unknownOutcome(String reason) {
-    return retry("outcome unknown, will check again: " + reason);
+    return result instanceof DaemonResult.Rejected(String reason)
+        ? new StepResult.Blocked(reason, remedy)
+        : from(result);
   }
 }

@@ -1,5 +1,7 @@
 package org.personalcontainers.agent.join;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -9,11 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.personalcontainers.core.spec.AgentAddress;
+import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoiningNode;
@@ -73,7 +76,7 @@ public final class JoinClient implements AutoCloseable {
           log.accept("join request to " + contact + ": " + outcome.message());
           lastMessage = outcome.message();
         }
-      } while (!finished.await(outcome.delay().toMillis(), TimeUnit.MILLISECONDS));
+      } while (!finished.await(outcome.delay().toMillis(), MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -198,9 +201,7 @@ public final class JoinClient implements AutoCloseable {
 
   /** Waits until this node is a member, the client is closed, or the timeout expires. */
   Progress await(Duration timeout) throws InterruptedException {
-    return finished.await(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        ? Progress.FINISHED
-        : Progress.JOINING;
+    return finished.await(timeout.toMillis(), MILLISECONDS) ? Progress.FINISHED : Progress.JOINING;
   }
 
   /** Whether the client is still sending requests. */
@@ -218,5 +219,64 @@ public final class JoinClient implements AutoCloseable {
       all = List.copyOf(threads.values());
     }
     all.forEach(Thread::interrupt);
+  }
+
+  /**
+   * Detects a running cluster that accepts this node's join key but has not admitted the node.
+   * Bootstrapping a second cluster is then rejected. The result stays valid for a while after the
+   * cluster stops responding, because its managers may only be restarting. Thread-safe.
+   */
+  static final class ExistingClusterCheck {
+    /** Longer than the interval between two responses to a pending or rate-limited node. */
+    static final Duration VALIDITY = Duration.ofMinutes(2);
+
+    private final LongSupplier nanoClock;
+    private Optional<Conflict> last = Optional.empty();
+
+    private record Conflict(String message, long receivedAt) {}
+
+    ExistingClusterCheck(LongSupplier nanoClock) {
+      this.nanoClock = nanoClock;
+    }
+
+    /** Records a decision from a server that has proven that it has the join key. */
+    void recordDecision(AgentAddress server, JoinDecision decision) {
+      switch (decision) {
+        case JoinDecision.Pending(String reason, Optional<ClusterName> cluster) ->
+            cluster.ifPresent(name -> remember(describe(name, reason, server)));
+        case JoinDecision.Rejected(String reason, Optional<ClusterName> cluster) ->
+            cluster.ifPresent(name -> remember(describe(name, reason, server)));
+        case JoinDecision.Claimed _,
+            JoinDecision.Released _,
+            JoinDecision.Admitted _,
+            JoinDecision.Redirect _ -> {}
+      }
+    }
+
+    private static String describe(ClusterName cluster, String reason, AgentAddress server) {
+      return "cluster "
+          + cluster
+          + " already exists and has not admitted this node: "
+          + reason
+          + " (on "
+          + server.host()
+          + "); to abandon "
+          + cluster
+          + " and start again, turn off its managers and wait two minutes";
+    }
+
+    private synchronized void remember(String message) {
+      last = Optional.of(new Conflict(message, nanoClock.getAsLong()));
+    }
+
+    /**
+     * Returns why this node must not bootstrap a cluster, with the remedy, or empty if no cluster
+     * was detected.
+     */
+    synchronized Optional<String> conflict() {
+      return last.filter(
+              conflict -> nanoClock.getAsLong() - conflict.receivedAt() < VALIDITY.toNanos())
+          .map(Conflict::message);
+    }
   }
 }

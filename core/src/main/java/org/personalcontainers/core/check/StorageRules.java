@@ -1,5 +1,9 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.ID_MISMATCH;
+import static org.personalcontainers.core.check.PlanInvariant.INVALID_MOUNT;
+
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -8,11 +12,13 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.StorageStep;
 
@@ -136,10 +142,7 @@ final class StorageRules {
       violations.add(
           PlanInvariant.PRECONDITION_NOT_MET, step, step.node() + " has no volume " + name);
     } else if (!reported.get().id().equals(expected)) {
-      violations.add(
-          PlanInvariant.ID_MISMATCH,
-          step,
-          step.node() + " reports volume ID " + reported.get().id());
+      violations.add(ID_MISMATCH, step, step.node() + " reports volume ID " + reported.get().id());
     }
   }
 
@@ -164,7 +167,7 @@ final class StorageRules {
   private void checkRestore(StorageStep.RestorePeer restore, NodeStatus status) {
     Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", restore);
     if (pool.isPresent() && !pool.get().self().equals(restore.found())) {
-      violations.add(PlanInvariant.ID_MISMATCH, restore, "its peer UUID is " + pool.get().self());
+      violations.add(ID_MISMATCH, restore, "its peer UUID is " + pool.get().self());
     }
     if (pool.isPresent() && !pool.get().peers().isEmpty()) {
       violations.add(PlanInvariant.PRECONDITION_NOT_MET, restore, restore.node() + " has peers");
@@ -180,10 +183,7 @@ final class StorageRules {
         .requireKnown(status.mounts(), "mount status", mount)
         .map(mounts -> mounts.get(mount.mountPoint()))
         .filter(existing -> existing.health() != MountStatus.Health.DEAD)
-        .ifPresent(
-            _ ->
-                violations.add(
-                    PlanInvariant.INVALID_MOUNT, mount, "the existing mount is not dead"));
+        .ifPresent(_ -> violations.add(INVALID_MOUNT, mount, "the existing mount is not dead"));
     boolean available =
         switch (mount.source()) {
           case MountStatus.Source.Volume(VolumeName name) ->
@@ -193,8 +193,7 @@ final class StorageRules {
           case MountStatus.Source.Other other -> false;
         };
     if (!available) {
-      violations.add(
-          PlanInvariant.INVALID_MOUNT, mount, "the mount source was not observed as available");
+      violations.add(INVALID_MOUNT, mount, "the mount source was not observed as available");
     }
   }
 
@@ -211,8 +210,7 @@ final class StorageRules {
             mount ->
                 mount.source().equals(source) && mount.adoption().equals(Optional.of(expected)))
         .isEmpty()) {
-      violations.add(
-          PlanInvariant.INVALID_MOUNT, step, "the mount was not observed as " + expected);
+      violations.add(INVALID_MOUNT, step, "the mount was not observed as " + expected);
     }
   }
 
@@ -248,7 +246,7 @@ final class StorageRules {
         violations.requireKnown(status.mounts(), "mount status", directories);
     if (mounts.isPresent() && !isMounted(mounts.get(), directories)) {
       violations.add(
-          PlanInvariant.INVALID_MOUNT,
+          INVALID_MOUNT,
           directories,
           directories.volume() + " is not mounted at " + directories.mountPoint());
     }
@@ -265,5 +263,68 @@ final class StorageRules {
               isRecordedDirectory(directories.node(), directories.volume(), path);
           case MountStatus.Source.Other other -> false;
         };
+  }
+
+  /**
+   * Checks that a peer is only reset if it belongs to the cluster's pool and another peer has the
+   * same volumes.
+   */
+  private record PeerResetRules(ValidationContext context, ViolationCollector violations) {
+    void check(StorageStep.ResetPeer reset, NodeStatus status) {
+      Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", reset);
+      if (pool.isPresent()) {
+        checkPool(reset, pool.get());
+      }
+      var volumes = violations.requireKnown(status.volumes(), "volume list", reset);
+      if (volumes.isPresent() && !reset.volumes().containsAll(volumes.get().keySet())) {
+        violations.add(ID_MISMATCH, reset, "it has volumes " + volumes.get().keySet());
+      }
+      if (volumes.isPresent() && !isKnownToOtherPeer(reset.node(), volumes.get())) {
+        violations.add(
+            PlanInvariant.POOL_QUORUM_UNCERTAIN,
+            reset,
+            "no peer with quorum has all of its volumes");
+      }
+    }
+
+    private void checkPool(StorageStep.ResetPeer reset, GlusterPool pool) {
+      if (!pool.self().equals(reset.expected())) {
+        violations.add(ID_MISMATCH, reset, "its peer UUID is " + pool.self());
+      }
+      for (PeerId peer : pool.peers().keySet()) {
+        if (!context.ledger().peers().containsValue(peer)) {
+          violations.add(ID_MISMATCH, reset, "it has peer " + peer + ", which belongs to no node");
+        }
+      }
+    }
+
+    /** Returns whether another peer has quorum and reports the same volumes. */
+    private boolean isKnownToOtherPeer(NodeName node, Map<VolumeName, GlusterVolume> volumes) {
+      for (NodeStatus other : context.statuses()) {
+        if (!other.node().equals(node) && hasQuorum(other) && hasAllVolumes(other, volumes)) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    private boolean hasQuorum(NodeStatus other) {
+      return other.pool() instanceof Fact.Known<GlusterPool>(GlusterPool pool)
+          && context.isRecorded(other.node(), pool.self())
+          && 2 * PoolRules.connected(pool) > pool.peers().size() + 1;
+    }
+
+    private static boolean hasAllVolumes(NodeStatus other, Map<VolumeName, GlusterVolume> volumes) {
+      for (GlusterVolume volume : volumes.values()) {
+        boolean known =
+            ValidationContext.volume(other, volume.name())
+                .filter(v -> v.id().equals(volume.id()))
+                .isPresent();
+        if (!known) {
+          return false;
+        }
+      }
+      return true;
+    }
   }
 }

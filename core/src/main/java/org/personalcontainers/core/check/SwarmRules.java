@@ -1,5 +1,7 @@
 package org.personalcontainers.core.check;
 
+import static org.personalcontainers.core.check.PlanInvariant.ID_MISMATCH;
+
 import java.util.Optional;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.NetworkName;
@@ -84,9 +86,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
         && !(membership.get() instanceof SwarmMembership.Member(var id, _, _, _)
             && id.equals(leave.expected()))) {
       violations.add(
-          PlanInvariant.ID_MISMATCH,
-          leave,
-          leave.node() + " reports swarm membership " + membership.get());
+          ID_MISMATCH, leave, leave.node() + " reports swarm membership " + membership.get());
     }
   }
 
@@ -94,9 +94,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     Optional<SwarmStatus> view = requireView(set, status);
     if (view.isPresent() && view.get().version() != set.version()) {
       violations.add(
-          PlanInvariant.ID_MISMATCH,
-          set,
-          "the version of the swarm settings is " + view.get().version());
+          ID_MISMATCH, set, "the version of the swarm settings is " + view.get().version());
     }
   }
 
@@ -132,7 +130,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
                       "reports it as %s at version %d".formatted(node.hostname(), node.version()))
               .orElse("has no node with this ID");
       violations.add(
-          PlanInvariant.ID_MISMATCH,
+          ID_MISMATCH,
           step,
           "the step expects swarm node %s to be %s at version %d, but the swarm %s"
               .formatted(id, name, version, actual));
@@ -151,8 +149,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     requireRole(promote, member, SwarmRole.WORKER);
     boolean reportsManager =
         context
-            .status(member.hostname())
-            .flatMap(status -> status.swarm().ifKnown())
+            .known(member.hostname(), NodeStatus::swarm)
             .filter(
                 membership ->
                     membership instanceof SwarmMembership.Member(_, var role, _, _)
@@ -170,7 +167,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     for (SwarmNode node : view.nodes().values()) {
       if (node.role() == SwarmRole.MANAGER) {
         managers++;
-        ready += node.state() == SwarmNode.State.READY ? 1 : 0;
+        ready += node.isReady() ? 1 : 0;
       }
     }
     return ready > managers / 2;
@@ -184,7 +181,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
       checkRemovalByOperator(remove, member);
       return;
     }
-    if (member.state() != SwarmNode.State.DOWN) {
+    if (!member.isDown()) {
       tooEarly(remove, "its state is " + member.state());
     }
     boolean stale =
@@ -199,7 +196,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
 
   /** For a node that the operator has removed, it is enough that its tasks are stopping. */
   private void checkRemovalByOperator(SwarmStep.RemoveMember remove, SwarmNode member) {
-    if (member.state() != SwarmNode.State.DOWN && member.availability() != Availability.DRAIN) {
+    if (!member.isDown() && member.availability() != Availability.DRAIN) {
       tooEarly(remove, "it is neither down nor drained");
     }
   }

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -83,8 +82,7 @@ public record SpecStackSettings(
       StackName stack,
       String text,
       VariableValues supplied) {
-    VariableValues explicit =
-        VariableValues.merge(new SpecStackSettings(settings).values(), supplied);
+    var explicit = VariableValues.merge(new SpecStackSettings(settings).values(), supplied);
     SortedMap<VariableName, String> current = clusterVariables(spec, stack);
     if (stack.equals(StackCatalogue.CORE_STACK)
         && desired.get(StackCatalogue.TRACING_STACK) instanceof DesiredStack.Running) {
@@ -181,6 +179,6 @@ public record SpecStackSettings(
   public Optional<ContentHash> content() {
     return Optional.of(settings)
         .filter(map -> !map.isEmpty())
-        .map(map -> ContentHash.of(map.toString().getBytes(StandardCharsets.UTF_8)));
+        .map(map -> ContentHash.of(map.toString()));
   }
 }

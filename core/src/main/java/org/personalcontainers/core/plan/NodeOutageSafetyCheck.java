@@ -14,7 +14,6 @@ import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
@@ -157,11 +156,8 @@ public final class NodeOutageSafetyCheck {
         ? new Result.Safe()
         : new Result.Unsafe(
             List.of(
-                "without this node, only "
-                    + healthy
-                    + " of "
-                    + managers.size()
-                    + " managers are ready"));
+                "without this node, only %s of %s managers are ready"
+                    .formatted(healthy, managers.size())));
   }
 
   /**
@@ -169,11 +165,10 @@ public final class NodeOutageSafetyCheck {
    * current leader has quorum without it, so demoting it is always safe.
    */
   private static boolean isStaleMember(PlanningInput input, SwarmNode manager) {
-    if (manager.state() != SwarmNode.State.DOWN) {
+    if (!manager.isDown()) {
       return false;
     }
-    Optional<SwarmMembership> reported =
-        input.status(manager.hostname()).flatMap(status -> status.swarm().ifKnown());
+    Optional<SwarmMembership> reported = input.known(manager.hostname(), NodeStatus::swarm);
     return reported.isPresent()
         && switch (reported.get()) {
           case SwarmMembership.Inactive inactive -> true;
@@ -202,13 +197,7 @@ public final class NodeOutageSafetyCheck {
     boolean isManager = managers.stream().anyMatch(m -> isNode(m, node));
     if (isManager && healthy <= managers.size() / 2) {
       reasons.add(
-          "without "
-              + node
-              + ", only "
-              + healthy
-              + " of "
-              + managers.size()
-              + " managers are ready");
+          "without %s, only %s of %s managers are ready".formatted(node, healthy, managers.size()));
       managers.stream()
           .filter(manager -> !isNode(manager, node) && isUnobserved(input, manager))
           .forEach(manager -> reasons.add(unobservedMessage(manager.hostname())));
@@ -221,7 +210,7 @@ public final class NodeOutageSafetyCheck {
    * because waiting does not help.
    */
   private static boolean isUnobserved(PlanningInput input, SwarmNode manager) {
-    return manager.state() == SwarmNode.State.READY
+    return manager.isReady()
         && input.status(manager.hostname()).isEmpty()
         && !input.spec().nodes().containsKey(manager.hostname())
         && !input.isRemoved(manager.hostname());
@@ -238,11 +227,10 @@ public final class NodeOutageSafetyCheck {
    * member of the same swarm.
    */
   private static boolean isHealthy(PlanningInput input, SwarmNode member) {
-    return member.state() == SwarmNode.State.READY
+    return member.isReady()
         && !isInSplitSwarm(input, member.hostname())
         && input
-            .status(member.hostname())
-            .flatMap(status -> status.swarm().ifKnown())
+            .known(member.hostname(), NodeStatus::swarm)
             .filter(
                 m -> m instanceof SwarmMembership.Member(var id, _, _, _) && id.equals(member.id()))
             .isPresent();
@@ -253,7 +241,7 @@ public final class NodeOutageSafetyCheck {
    * disk rollback.
    */
   private static boolean isInSplitSwarm(PlanningInput input, NodeName node) {
-    Optional<SwarmStatus> own = input.status(node).flatMap(status -> status.cluster().ifKnown());
+    Optional<SwarmStatus> own = input.known(node, NodeStatus::cluster);
     return own.isPresent()
         && input.swarm().isPresent()
         && managers(input.swarm().get()).stream()
@@ -283,17 +271,15 @@ public final class NodeOutageSafetyCheck {
   /** Returns the replicated volumes that have a brick on the node. */
   public static SortedSet<VolumeName> volumesOn(PlanningInput input, NodeName node) {
     TreeSet<VolumeName> volumeNames = new TreeSet<>();
-    input
-        .ledger()
-        .volumes()
-        .forEach(
-            (name, record) -> {
-              if (record instanceof VolumeRecord.Created(_, var bricks, _, _)
-                  && bricks.stream().anyMatch(brick -> brick.node().equals(node))
-                  && !wasDeletedManually(input, name, node)) {
-                volumeNames.add(name);
-              }
-            });
+    for (var entry : input.ledger().volumes().entrySet()) {
+      var name = entry.getKey();
+      var record = entry.getValue();
+      if (record instanceof VolumeRecord.Created(_, var bricks, _, _)
+          && bricks.stream().anyMatch(brick -> brick.node().equals(node))
+          && !wasDeletedManually(input, name, node)) {
+        volumeNames.add(name);
+      }
+    }
     return volumeNames;
   }
 
@@ -309,11 +295,7 @@ public final class NodeOutageSafetyCheck {
     return !input.spec().storage().volumes().containsKey(volume)
         && input.volume(volume).isEmpty()
         && !others.isEmpty()
-        && others.stream().allMatch(other -> reportsVolumes(input, other));
-  }
-
-  private static boolean reportsVolumes(PlanningInput input, NodeName node) {
-    return input.status(node).flatMap(status -> status.volumes().ifKnown()).isPresent();
+        && others.stream().allMatch(other -> input.known(other, NodeStatus::volumes).isPresent());
   }
 
   /**
@@ -348,19 +330,12 @@ public final class NodeOutageSafetyCheck {
     }
     long healthy =
         volume.bricks().stream()
-            .filter(brick -> !brick.host().equals(peer) && brick.state() == Brick.State.ONLINE)
+            .filter(brick -> !brick.host().equals(peer) && brick.isOnline())
             .count();
     if (healthy <= volume.bricks().size() / 2) {
       reasons.add(
-          "without "
-              + node
-              + ", only "
-              + healthy
-              + " of "
-              + volume.bricks().size()
-              + " bricks of volume "
-              + volume.name()
-              + " are online");
+          "without %s, only %s of %s bricks of volume %s are online"
+              .formatted(node, healthy, volume.bricks().size(), volume.name()));
     }
     if (!isOnlyOfflineBrick(volume, peer)) {
       checkHeals(volume, reasons);
@@ -370,7 +345,7 @@ public final class NodeOutageSafetyCheck {
   /** If only this peer's brick is offline, all pending heals are for that brick. */
   private static boolean isOnlyOfflineBrick(GlusterVolume volume, PeerId peer) {
     return volume.bricks().stream()
-        .allMatch(brick -> (brick.state() == Brick.State.ONLINE) != brick.host().equals(peer));
+        .allMatch(brick -> brick.isOnline() != brick.host().equals(peer));
   }
 
   private static void checkHeals(GlusterVolume volume, List<String> reasons) {

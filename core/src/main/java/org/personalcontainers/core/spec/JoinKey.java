@@ -1,9 +1,9 @@
 package org.personalcontainers.core.spec;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -55,10 +55,8 @@ public final class JoinKey {
     String characters = characters(lower.substring(PREFIX.length()));
     if (characters.length() != DATA_LENGTH + CHECKSUM_LENGTH) {
       throw invalid(
-          "invalid join key: expected "
-              + (DATA_LENGTH + CHECKSUM_LENGTH)
-              + " letters and digits after pc-, found "
-              + characters.length());
+          "invalid join key: expected %s letters and digits after pc-, found %s"
+              .formatted(DATA_LENGTH + CHECKSUM_LENGTH, characters.length()));
     }
     BigInteger number = decode(characters.substring(0, DATA_LENGTH));
     if (!decode(characters.substring(DATA_LENGTH)).equals(number.mod(CHECKSUM_MODULUS))) {
@@ -110,20 +108,14 @@ public final class JoinKey {
 
   /** Returns the secret as key material for the join proof. */
   public byte[] bytes() {
-    return reveal().getBytes(StandardCharsets.US_ASCII);
+    return reveal().getBytes(US_ASCII);
   }
 
   /** Returns an ID that is safe to display. The secret cannot be derived from it. */
   public JoinKeyId id() {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256")
-              .digest(
-                  ("personal-containers key id\n" + reveal()).getBytes(StandardCharsets.US_ASCII));
-      return new JoinKeyId(HexFormat.of().formatHex(hash, 0, 8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    byte[] hash =
+        Digests.sha256().digest(("personal-containers key id\n" + reveal()).getBytes(US_ASCII));
+    return new JoinKeyId(HexFormat.of().formatHex(hash, 0, 8));
   }
 
   @Override

@@ -236,7 +236,7 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public String action() {
-      return "create volume " + volume + " with bricks " + StepText.bricks(bricks);
+      return "create volume " + volume + " with bricks " + BrickLocation.describe(bricks);
     }
 
     @Override
@@ -429,11 +429,8 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public String action() {
-      return "add "
-          + (arbiters > 0 ? "arbiter " : "")
-          + StepText.bricks(bricks)
-          + " to volume "
-          + volume;
+      return "add %s%s to volume %s"
+          .formatted(arbiters > 0 ? "arbiter " : "", BrickLocation.describe(bricks), volume);
     }
 
     @Override
@@ -494,7 +491,9 @@ public sealed interface StorageStep extends NodeStep {
     public String action() {
       return "remove %s from volume %s, which leaves %s (no directory is deleted)"
           .formatted(
-              StepText.bricks(bricks), volume, replicas == 1 ? "1 brick" : replicas + " bricks");
+              BrickLocation.describe(bricks),
+              volume,
+              replicas == 1 ? "1 brick" : replicas + " bricks");
     }
 
     @Override
@@ -630,10 +629,7 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public void predict(PredictedState state) {
-      state.update(
-          node,
-          status ->
-              status.withMounts(status.mounts().map(all -> SortedCopies.without(all, mountPoint))));
+      state.updateMounts(node, all -> SortedCopies.without(all, mountPoint));
     }
   }
 
@@ -659,11 +655,8 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public String action() {
-      return "mount volume "
-          + volume
-          + " at "
-          + mountPoint
-          + " and restart the containers that use it";
+      return "mount volume %s at %s and restart the containers that use it"
+          .formatted(volume, mountPoint);
     }
 
     @Override

@@ -76,8 +76,7 @@ public sealed interface SwarmStep extends NodeStep {
     public void predict(PredictedState state) {
       SwarmNode self = newNode(node, advertise, SwarmRole.MANAGER);
       SwarmId id = new SwarmId("(new swarm)");
-      SwarmStatus swarm =
-          new SwarmStatus(id, 1, DEFAULT_HEARTBEAT, 1, new TreeMap<>(), new TreeMap<>());
+      var swarm = new SwarmStatus(id, 1, DEFAULT_HEARTBEAT, 1, new TreeMap<>(), new TreeMap<>());
       state.update(node, status -> asManager(status, self.id(), swarm.withNode(self)));
     }
   }
@@ -456,18 +455,8 @@ public sealed interface SwarmStep extends NodeStep {
     }
 
     private SwarmStatus moved(SwarmStatus current) {
-      return current
-          .stacks()
-          .ifKnown()
-          .map(all -> all.get(stack))
-          .map(
-              found -> {
-                SortedMap<ServiceName, ServiceStatus> services = new TreeMap<>(found.services());
-                services.computeIfPresent(
-                    service, (_, it) -> it.toBuilder().placement(Optional.empty()).build());
-                return current.withStack(stack, new StackStatus(services));
-              })
-          .orElse(current);
+      return current.withService(
+          stack, service, it -> it.toBuilder().placement(Optional.empty()).build());
     }
   }
 
@@ -490,18 +479,7 @@ public sealed interface SwarmStep extends NodeStep {
     }
 
     private SwarmStatus unpinned(SwarmStatus current) {
-      return current
-          .stacks()
-          .ifKnown()
-          .map(stacks -> stacks.get(stack))
-          .map(
-              found -> {
-                TreeMap<ServiceName, ServiceStatus> services = new TreeMap<>(found.services());
-                services.computeIfPresent(
-                    service, (_, old) -> old.toBuilder().pinnedTo(List.of()).build());
-                return current.withStack(stack, new StackStatus(services));
-              })
-          .orElse(current);
+      return current.withService(stack, service, it -> it.toBuilder().pinnedTo(List.of()).build());
     }
   }
 

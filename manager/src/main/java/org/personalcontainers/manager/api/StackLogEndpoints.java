@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.api;
 
+import static org.personalcontainers.core.api.ApiParameters.LOG_AFTER;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.NameListFormatter;
-import org.personalcontainers.manager.workload.stack.StackView;
+import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** The stack logs endpoint. The agent on a swarm manager node reads the logs from Docker. */
@@ -29,7 +31,7 @@ record StackLogEndpoints(ApiContext context) {
 
   private StackLogs logs(ApiRequest apiRequest) {
 
-    StackView view = StackView.of(context, context.snapshot());
+    StackListBuilder view = StackListBuilder.of(context, context.snapshot());
     StackList.Stack stack = stack(view, apiRequest);
     List<StackList.Service> services = services(stack, apiRequest);
     if (stack.state() == StackList.State.STOPPED) {
@@ -44,15 +46,12 @@ record StackLogEndpoints(ApiContext context) {
             .toList();
     StackLogs logs =
         created.isEmpty()
-            ? new StackLogs(
-                List.of(), apiRequest.query(ApiParameters.LOG_AFTER).orElse(""), List.of())
+            ? new StackLogs(List.of(), apiRequest.query(LOG_AFTER).orElse(""), List.of())
             : fetch(view.input(), stack, created, apiRequest);
-    return apiRequest.query(ApiParameters.LOG_AFTER).isPresent()
-        ? logs
-        : withEmptyLogNotices(logs, services);
+    return apiRequest.query(LOG_AFTER).isPresent() ? logs : withEmptyLogNotices(logs, services);
   }
 
-  private static StackList.Stack stack(StackView view, ApiRequest apiRequest) {
+  private static StackList.Stack stack(StackListBuilder view, ApiRequest apiRequest) {
     StackName name = apiRequest.path(ApiParameters.STACK);
     List<StackList.Stack> all = view.all();
     return all.stream()
@@ -81,13 +80,12 @@ record StackLogEndpoints(ApiContext context) {
             .toList();
     if (requested.isEmpty()) {
       throw ApiException.notFound(
-          "stack \""
-              + stack.name()
-              + "\" has no service \""
-              + serviceName.orElse("")
-              + "\"; available services: "
-              + NameListFormatter.format(
-                  stack.services().stream().map(StackList.Service::name).toList()),
+          "stack \"%s\" has no service \"%s\"; available services: %s"
+              .formatted(
+                  stack.name(),
+                  serviceName.orElse(""),
+                  NameListFormatter.format(
+                      stack.services().stream().map(StackList.Service::name).toList())),
           "to list its services, run: pcctl stack ps " + stack.name());
     }
     return requested;
@@ -110,7 +108,7 @@ record StackLogEndpoints(ApiContext context) {
             .with(AgentEndpoints.SERVICES, names)
             .withOptional(ApiParameters.LOG_TAIL, apiRequest.query(ApiParameters.LOG_TAIL))
             .withOptional(ApiParameters.LOG_SINCE, apiRequest.query(ApiParameters.LOG_SINCE))
-            .withOptional(ApiParameters.LOG_AFTER, apiRequest.query(ApiParameters.LOG_AFTER))
+            .withOptional(LOG_AFTER, apiRequest.query(LOG_AFTER))
             .withOptional(ApiParameters.LOG_FAILED, apiRequest.query(ApiParameters.LOG_FAILED))
             .withOptional(ApiParameters.WAIT, apiRequest.query(ApiParameters.WAIT));
     return context.askSwarmManager(input, call, "read container logs");

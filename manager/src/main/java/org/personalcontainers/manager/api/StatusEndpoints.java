@@ -37,7 +37,7 @@ import org.personalcontainers.manager.control.state.ClusterSnapshot;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.status.NetworkView;
 import org.personalcontainers.manager.monitoring.status.StatusView;
-import org.personalcontainers.manager.monitoring.status.VolumeView;
+import org.personalcontainers.manager.monitoring.status.VolumeListBuilder;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
 import org.personalcontainers.manager.storage.backup.BackupService;
 import org.personalcontainers.manager.storage.heal.VolumeHealService;
@@ -83,11 +83,7 @@ record StatusEndpoints(
         state.ledger().cluster(),
         state.epoch(),
         state.ledger().revision(),
-        leader());
-  }
-
-  private Optional<NodeName> leader() {
-    return context.leader(self);
+        context.leader(self));
   }
 
   static Duration waitTimeout(ApiRequest apiRequest) {
@@ -102,7 +98,8 @@ record StatusEndpoints(
     while (true) {
       long changes = context.cluster().changes();
       ClusterSnapshot snapshot = watching ? monitor().snapshot() : monitor().verifiedSnapshot();
-      ClusterStatus status = new StatusView(context.cluster(), self).of(snapshot, leader());
+      ClusterStatus status =
+          new StatusView(context.cluster(), self).of(snapshot, context.leader(self));
       long left = end - System.nanoTime();
       if (!status.hash().equals(knownHash) || left <= 0) {
         return withHealth(status, snapshot, watching);
@@ -220,14 +217,14 @@ record StatusEndpoints(
   }
 
   private NetworkList networks(ApiRequest apiRequest) {
-    return new NetworkView(planningInput()).all();
+    return new NetworkView(context.snapshot().input()).all();
   }
 
   private VolumeList volumes(ApiRequest apiRequest) {
     ClusterSnapshot snapshot = context.snapshot();
     PlanningInput input = snapshot.input();
     VolumeList shared =
-        new VolumeView(input, monitor().reportWithoutPolling(snapshot).findings()).all();
+        new VolumeListBuilder(input, monitor().reportWithoutPolling(snapshot).findings()).all();
     return apiRequest.query(ApiParameters.NAMED_VOLUMES).orElse(false)
         ? new VolumeList(shared.volumes(), new NamedVolumeView(context).all(input))
         : shared;
@@ -256,9 +253,5 @@ record StatusEndpoints(
             .toList(),
         snapshot.ageSeconds(),
         named);
-  }
-
-  private PlanningInput planningInput() {
-    return context.snapshot().input();
   }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
@@ -20,6 +21,7 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.gluster.host.BrickProcesses.ProcessStatus;
 
 /** Reads the pool and the volumes from the local glusterd. */
 final class VolumeInspector {
@@ -82,7 +84,7 @@ final class VolumeInspector {
    */
   private record CachedHealCount(
       GlusterVolumeInfo info,
-      Map<GlusterVolumeInfo.BrickAddress, BrickProcesses.ProcessStatus> bricks,
+      Map<GlusterVolumeInfo.BrickAddress, ProcessStatus> bricks,
       CachedFact<Integer> pending) {}
 
   Fact<GlusterPool> pool() {
@@ -235,8 +237,7 @@ final class VolumeInspector {
 
   /** A cached count is discarded when a brick process changes or a command runs. */
   private Supplier<Fact<Integer>> pendingHeals(GlusterVolumeInfo info, BrickProcesses processes) {
-    Map<GlusterVolumeInfo.BrickAddress, BrickProcesses.ProcessStatus> brickProcesses =
-        processes.of(info);
+    Map<GlusterVolumeInfo.BrickAddress, ProcessStatus> brickProcesses = processes.of(info);
     CachedHealCount cached =
         cachedHealCounts.compute(
             info.name(),
@@ -275,8 +276,7 @@ final class VolumeInspector {
    * Does not query while a brick's node is unreachable: each query would wait ten seconds, and that
    * brick's state would still be unknown.
    */
-  private Fact<Integer> pendingHeals(
-      GlusterVolumeInfo info, Collection<BrickProcesses.ProcessStatus> bricks) {
+  private Fact<Integer> pendingHeals(GlusterVolumeInfo info, Collection<ProcessStatus> bricks) {
     if (!info.isStarted()) {
       return Fact.unknown("volume " + info.name() + " is not started");
     }
@@ -296,5 +296,59 @@ final class VolumeInspector {
   /** Returns true if few enough files are pending for Gluster to list them all. */
   boolean canListPendingFiles(VolumeName volume) {
     return healCounter.canInspectAll(volume);
+  }
+
+  /** Parses {@code pool list}, which includes the local node as localhost. */
+  static final class PoolListParser {
+    private static final String SELF = "localhost";
+
+    private PoolListParser() {}
+
+    static GlusterPool parse(XmlElement output) {
+      TreeMap<PeerId, GlusterPeer> peers = new TreeMap<>();
+      PeerId self = null;
+      for (XmlElement member : output.at("peerStatus").all("peer")) {
+        PeerId id = new PeerId(member.requiredText("uuid"));
+        if (isSelf(member)) {
+          self = requireUnique(self, id);
+        } else {
+          peers.put(id, peer(id, member));
+        }
+      }
+      if (self == null) {
+        throw new GlusterOutputException("the pool list does not include this node");
+      }
+      return new GlusterPool(self, peers);
+    }
+
+    private static PeerId requireUnique(@Nullable PeerId before, PeerId id) {
+      if (before != null) {
+        throw new GlusterOutputException("the pool list includes this node twice");
+      }
+      return id;
+    }
+
+    /** Only remote peers have a state. */
+    private static boolean isSelf(XmlElement member) {
+      return member.requiredText("hostname").equals(SELF) && member.find("state").isEmpty();
+    }
+
+    private static GlusterPeer peer(PeerId id, XmlElement peer) {
+      GlusterPeer.Connection connection =
+          peer.number("connected") == 1
+              ? GlusterPeer.Connection.CONNECTED
+              : GlusterPeer.Connection.DISCONNECTED;
+      return new GlusterPeer(
+          id, peer.requiredText("hostname"), connection, peerState(peer.number("state")));
+    }
+
+    private static GlusterPeer.State peerState(int state) {
+      return switch (state) {
+        case 3 -> GlusterPeer.State.IN_CLUSTER;
+        case 6 -> GlusterPeer.State.REJECTED;
+        case 7 -> GlusterPeer.State.LEAVING;
+        default -> GlusterPeer.State.JOINING;
+      };
+    }
   }
 }

@@ -14,7 +14,6 @@ import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectorySpace;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
@@ -172,7 +171,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   }
 
   private void add(BrickLocation location) {
-    steps.progress("adding brick " + BrickSet.describe(List.of(location)), 0, 0);
+    steps.progress("adding brick " + BrickLocation.describe(List.of(location)), 0, 0);
     boolean arbiter = bricks.missingReplicas().isEmpty();
     if (!bricks.layout().wants(location, arbiter) || !nextNodes().contains(location.node())) {
       if (bricks.confirmsNoChangeBy(firstNode())) {
@@ -215,7 +214,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
         reason ->
             steps.fail(
                 "not enough space for brick %s: %s"
-                    .formatted(BrickSet.describe(List.of(location)), reason)));
+                    .formatted(BrickLocation.describe(List.of(location)), reason)));
     return shortage.isEmpty();
   }
 
@@ -262,7 +261,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   private void verify() {
     List<BrickLocation> added = bricks.changes().unverified();
     if (!isHealthy() || !bricks.allConfirm(BrickChangePlanner::isHealed)) {
-      steps.progress("copying files to " + BrickSet.describe(added) + pendingFiles(), 0, 0);
+      steps.progress("copying files to " + BrickLocation.describe(added) + pendingFiles(), 0, 0);
       return;
     }
 
@@ -285,7 +284,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   }
 
   private static boolean isHealed(GlusterVolume report) {
-    return report.pendingHeals().equals(Fact.known(0));
+    return report.isHealed();
   }
 
   /**
@@ -296,7 +295,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
    *     change
    */
   private void remove(List<BrickLocation> removed, boolean keepsCopies) {
-    steps.progress("removing " + BrickSet.describe(removed), 0, 0);
+    steps.progress("removing " + BrickLocation.describe(removed), 0, 0);
     List<BrickLocation> remaining =
         bricks.created().bricks().stream().filter(b -> !removed.contains(b)).toList();
     if (remaining.isEmpty() || !areUsable(remaining) || !canRunOn(remaining.getFirst().node())) {
@@ -309,9 +308,9 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     if (remaining.stream().noneMatch(bricks.changes()::isTrusted)) {
       steps.waitFor(new Reason.Unsafe(List.of("no verified brick would remain")));
     } else if (!remaining.stream().allMatch(brick -> bricks.isOnline(report, brick))) {
-      steps.waitFor(new Reason.Prerequisite(executor + " to report the other bricks online"));
+      steps.waitFor(executor + " to report the other bricks online");
     } else if (online && !bricks.allConfirm(BrickChangePlanner::isHealed)) {
-      steps.waitFor(new Reason.Prerequisite("pending heals to finish"));
+      steps.waitFor("pending heals to finish");
     } else {
       boolean lossless = keepsCopies && (online || removed.stream().allMatch(context()::isBlank));
       steps.add(
@@ -333,7 +332,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
         && (!bricks.allConfirm(bricks::isRecorded) || pool.volume(executor, volume()).isEmpty())) {
       blocker = Optional.of("all Gluster nodes to report the same bricks");
     }
-    blocker.ifPresent(description -> steps.waitFor(new Reason.Prerequisite(description)));
+    blocker.ifPresent(description -> steps.waitFor(description));
     return blocker.isEmpty();
   }
 
@@ -347,10 +346,9 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     down.ifPresent(
         brick ->
             steps.waitFor(
-                new Reason.Prerequisite(
-                    "brick "
-                        + BrickSet.describe(List.of(brick))
-                        + " to be online, or to be replaced")));
+                "brick "
+                    + BrickLocation.describe(List.of(brick))
+                    + " to be online, or to be replaced"));
     return down.isEmpty();
   }
 

@@ -7,6 +7,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.ReplaceNode;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.OperationSteps;
@@ -36,7 +37,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
   void planRunning(List<VolumeContext> volumes) {
     for (Operation operation : input.ledger().operations().running()) {
       OperationSteps steps = new OperationSteps(operation, input, builder);
-      if (operation.task() instanceof OperationTask.ReplaceNode task) {
+      if (operation.task() instanceof ReplaceNode task) {
         replaceNode(steps, task, volumes);
       } else if (operation.task() instanceof OperationTask.ChangeBricks task) {
         volumes.stream()
@@ -86,7 +87,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     return input.ledger().operations().running().stream()
         .anyMatch(
             operation ->
-                operation.task() instanceof OperationTask.ReplaceNode task
+                operation.task() instanceof ReplaceNode task
                     && !task.bricks().isEmpty()
                     && bricks.layout().nodes().contains(task.newNode()));
   }
@@ -96,7 +97,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
       return Optional.of(
           new Reason.NeedsOperator(
               "the volume has the bricks "
-                  + BrickSet.describe(bricks.created().bricks())
+                  + BrickLocation.describe(bricks.created().bricks())
                   + ", but cluster.yml selects local storage",
               "set storage: {driver: gluster} in cluster.yml"));
     }
@@ -128,7 +129,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
           "volume %s now uses %s%s"
               .formatted(
                   task.name(),
-                  BrickSet.describe(current),
+                  BrickLocation.describe(current),
                   keptDirectories(
                       task.before().stream().filter(b -> !current.contains(b)).toList())));
     }
@@ -138,28 +139,24 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     return bricks.isEmpty()
         ? ""
         : "; these directories are no longer used and were not deleted: "
-            + BrickSet.describe(bricks);
+            + BrickLocation.describe(bricks);
   }
 
   /** Removes the old node from the cluster once it is in no volume and not in the pool. */
-  private void replaceNode(
-      OperationSteps steps, OperationTask.ReplaceNode task, List<VolumeContext> volumes) {
+  private void replaceNode(OperationSteps steps, ReplaceNode task, List<VolumeContext> volumes) {
     NodeName old = task.oldNode();
     if (!input.spec().nodes().containsKey(task.newNode())) {
       steps.fail("node " + task.newNode() + " is no longer in cluster.yml");
     } else if (moveBricks(steps, task, volumes)) {
       if (input.ledger().hasBrickOn(old)) {
         steps.fail(
-            "a volume that cluster.yml does not place on "
-                + task.newNode()
-                + " still has a brick on "
-                + old);
+            "%s still stores a replica of a volume whose nodes in cluster.yml do not include %s"
+                .formatted(old, task.newNode()));
       } else if (!input.ledger().blocks().heldBy(old).isEmpty()) {
         steps.progress("moving the block volumes off " + old, 0, 0);
         steps.waitFor(
-            new Reason.Prerequisite(
-                "another node to take %s; if their services can run only on %s, change or stop their stacks"
-                    .formatted(input.ledger().blocks().heldBy(old), old)));
+            "another node to take %s; if their services can run only on %s, change or stop their stacks"
+                .formatted(input.ledger().blocks().heldBy(old), old));
       } else if (pool.isListed(old)) {
         steps.progress("removing " + old + " from the Gluster pool", 0, 0);
       } else if (hasNoClients(steps, old)) {
@@ -168,7 +165,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     }
   }
 
-  private void removeOldNode(OperationSteps steps, OperationTask.ReplaceNode task) {
+  private void removeOldNode(OperationSteps steps, ReplaceNode task) {
     NodeName old = task.oldNode();
     String result =
         "replaced node " + old + " with " + task.newNode() + keptDirectories(task.bricks());
@@ -188,8 +185,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
   }
 
   /** Works on one volume at a time. Returns true when all are done. */
-  private boolean moveBricks(
-      OperationSteps steps, OperationTask.ReplaceNode task, List<VolumeContext> volumes) {
+  private boolean moveBricks(OperationSteps steps, ReplaceNode task, List<VolumeContext> volumes) {
     for (VolumeContext context : volumes) {
       if (task.bricks().isEmpty()
           || !BrickNodeSelector.of(input, context.spec()).contains(task.newNode())) {
@@ -230,32 +226,25 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
 
   /** Other nodes stay in the pool without a brick, because mounts can be connected to them. */
   private void detachFormerPeers() {
-    input
-        .ledger()
-        .peers()
-        .forEach(
-            (node, id) -> {
-              if (pool.hasLeft(node) && pool.coordinator().isPresent() && pool.isListed(node)) {
-                NodeName executor =
-                    pool.members().stream()
-                        .filter(
-                            member ->
-                                pool.view(member)
-                                    .filter(view -> view.peers().containsKey(id))
-                                    .isPresent())
-                        .findFirst()
-                        .orElseThrow();
-                pool.commandBlocker()
-                    .or(() -> pool.missingQuorum(executor))
-                    .ifPresentOrElse(
-                        blocker ->
-                            builder.addWaiting(
-                                PeeringPlanner.SUBJECT, new Reason.Prerequisite(blocker)),
-                        () ->
-                            builder.add(
-                                PeeringPlanner.SUBJECT,
-                                new StorageStep.DetachPeer(executor, node, id)));
-              }
-            });
+    for (var entry : input.ledger().peers().entrySet()) {
+      var node = entry.getKey();
+      var id = entry.getValue();
+      if (pool.hasLeft(node) && pool.coordinator().isPresent() && pool.isListed(node)) {
+        NodeName executor =
+            pool.members().stream()
+                .filter(
+                    member ->
+                        pool.view(member).filter(view -> view.peers().containsKey(id)).isPresent())
+                .findFirst()
+                .orElseThrow();
+        pool.commandBlocker()
+            .or(() -> pool.missingQuorum(executor))
+            .ifPresentOrElse(
+                blocker -> builder.waitFor(PeeringPlanner.SUBJECT, blocker),
+                () ->
+                    builder.add(
+                        PeeringPlanner.SUBJECT, new StorageStep.DetachPeer(executor, node, id)));
+      }
+    }
   }
 }

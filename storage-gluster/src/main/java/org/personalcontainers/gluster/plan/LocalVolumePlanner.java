@@ -14,7 +14,6 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
@@ -56,10 +55,8 @@ public final class LocalVolumePlanner implements ResourcePlanner {
       for (NodeName node : context.input().spec().nodes().keySet()) {
         Optional<NodeStatus> status = context.input().status(node);
         if (status.isEmpty()) {
-          builder.addWaiting(
-              context.subject(),
-              node,
-              new Reason.Unreachable("cannot check the volume's directory"));
+          var reason = new Reason.Unreachable("cannot check the volume's directory");
+          builder.addWaiting(context.subject(), node, reason);
         } else {
           plan(status.get());
         }
@@ -131,8 +128,7 @@ public final class LocalVolumePlanner implements ResourcePlanner {
                 node,
                 new Reason.Unknown(
                     "cannot inspect the location of the volume's directory: " + reason));
-        case DirectoryState.DiskMissing(HostPath disk) ->
-            builder.addWaiting(context.subject(), node, VolumeContext.diskNotMounted(node, disk));
+        case DirectoryState.DiskMissing(HostPath disk) -> context.waitForDisk(builder, node, disk);
         case DirectoryState.Absent _,
             DirectoryState.Ready _,
             DirectoryState.InUse _,
@@ -145,12 +141,12 @@ public final class LocalVolumePlanner implements ResourcePlanner {
 
     private void createPending(NodeName node, BrickLocation location) {
       switch (context.directoryAt(location)) {
-        case DirectoryState.Absent absent -> createDirectory(location);
+        case DirectoryState.Absent absent -> context.createBrick(builder, location);
         case DirectoryState.Ready(boolean complete) -> {
           if (complete) {
             recordCreated(node);
           } else {
-            createDirectory(location);
+            context.createBrick(builder, location);
           }
         }
         case DirectoryState.InUse inUse ->
@@ -158,8 +154,7 @@ public final class LocalVolumePlanner implements ResourcePlanner {
         case DirectoryState.Foreign foreign -> reuse(node, location);
         case DirectoryState.Unknown(String reason) ->
             builder.addWaiting(context.subject(), node, new Reason.Unknown(reason));
-        case DirectoryState.DiskMissing(HostPath disk) ->
-            builder.addWaiting(context.subject(), node, VolumeContext.diskNotMounted(node, disk));
+        case DirectoryState.DiskMissing(HostPath disk) -> context.waitForDisk(builder, node, disk);
       }
     }
 
@@ -180,18 +175,10 @@ public final class LocalVolumePlanner implements ResourcePlanner {
       }
     }
 
-    private void createDirectory(BrickLocation location) {
-      builder.add(
-          context.subject(),
-          new StorageStep.CreateBrick(location.node(), context.spec().name(), location));
-    }
-
     private static Reason occupied(BrickLocation location) {
       return new Reason.NeedsOperator(
-          location.path()
-              + " on "
-              + location.node()
-              + " contains data that does not belong to this cluster",
+          "%s on %s contains data that does not belong to this cluster"
+              .formatted(location.path(), location.node()),
           "check its contents and move it elsewhere");
     }
 
@@ -201,10 +188,7 @@ public final class LocalVolumePlanner implements ResourcePlanner {
         case DirectoryState.Unknown(String reason) ->
             builder.addWaiting(context.subject(), status.node(), new Reason.Unknown(reason));
         case DirectoryState.DiskMissing(HostPath disk) ->
-            builder.addWaiting(
-                context.subject(),
-                status.node(),
-                VolumeContext.diskNotMounted(status.node(), disk));
+            context.waitForDisk(builder, status.node(), disk);
         case DirectoryState.Absent absent -> reportLost(location);
         case DirectoryState.Ready(boolean complete) -> {
           if (complete) {

@@ -8,15 +8,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.plan.ApprovalIds;
+import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.DeferredChange.Reason.Prerequisite;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
@@ -87,19 +92,14 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
     Optional<GlusterVolume> actual =
         context.observed().filter(volume -> volume.id().equals(created.id()));
     if (actual.isEmpty() || actual.get().state() != GlusterVolume.State.STARTED) {
-      return Optional.of(new Reason.Prerequisite("the volume to be started"));
+      return Optional.of(new Prerequisite("the volume to be started"));
     }
     List<Brick> bricks = actual.get().bricks();
     long serving = bricks.stream().filter(brick -> isServing(context, created, brick)).count();
     String message =
-        "a majority of the volume's bricks: only "
-            + serving
-            + " of "
-            + bricks.size()
-            + " are online with their disk mounted";
-    return serving > bricks.size() / 2
-        ? Optional.empty()
-        : Optional.of(new Reason.Prerequisite(message));
+        "a majority of the volume's bricks: only %s of %s are online with their disk mounted"
+            .formatted(serving, bricks.size());
+    return serving > bricks.size() / 2 ? Optional.empty() : Optional.of(new Prerequisite(message));
   }
 
   /**
@@ -108,7 +108,7 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
    */
   private static boolean isServing(
       VolumeContext context, VolumeRecord.Created created, Brick brick) {
-    return brick.state() == Brick.State.ONLINE
+    return brick.isOnline()
         && created.bricks().stream()
             .filter(location -> context.isAt(brick, location))
             .map(context::directoryAt)
@@ -148,7 +148,7 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
       case Fact.Known<SortedMap<HostPath, MountStatus>>(var mounts) -> {
         reportOtherMounts(status.node(), volume, source, mounts);
         MountStatus actual = mounts.get(volume.mount());
-        if (actual != null && actual.source().equals(source) && isResponsive(actual)) {
+        if (actual != null && actual.source().equals(source) && actual.isResponsive()) {
           yield treeState(actual, volume);
         }
         Optional<Reason> reason =
@@ -178,10 +178,8 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
    */
   private static Reason replacedDirectoryMounted(VolumeSpec volume, HostPath directory) {
     return new Reason.NeedsOperator(
-        "directory "
-            + directory
-            + " was replaced after it went missing, but has reappeared and is mounted at "
-            + volume.mount(),
+        "directory %s was replaced after it went missing, but has reappeared and is mounted at %s"
+            .formatted(directory, volume.mount()),
         "you can copy its data to the new directory later; to unmount the old directory, stop the"
             + " services that use it and run on that node: "
             + unmountCommand(volume.mount()));
@@ -214,32 +212,22 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
 
   private static Reason mountedElsewhere(VolumeSpec volume, HostPath mountPoint) {
     return new Reason.NeedsOperator(
-        "the volume is also mounted at "
-            + mountPoint
-            + ", but cluster.yml specifies "
-            + volume.mount(),
-        "set mount back to "
-            + mountPoint
-            + " in cluster.yml, or move the services that use it and run on that node: "
-            + unmountCommand(mountPoint));
+        "the volume is also mounted at %s, but cluster.yml specifies %s"
+            .formatted(mountPoint, volume.mount()),
+        "set mount back to %s in cluster.yml, or move the services that use it and run on that node: %s"
+            .formatted(mountPoint, unmountCommand(mountPoint)));
   }
 
   /** Replacing a mount that can recover would take the volume away from running containers. */
   private static Optional<Reason> awaitRecovery(VolumeSpec volume, MountStatus mount) {
     return switch (mount.health()) {
       case SLOW ->
-          Optional.of(
-              new Reason.Prerequisite("the slow mount at " + volume.mount() + " to respond"));
+          Optional.of(new Prerequisite("the slow mount at " + volume.mount() + " to respond"));
       case DISCONNECTED ->
           Optional.of(
-              new Reason.Prerequisite(
-                  "the mount at " + volume.mount() + " to reconnect to its bricks"));
+              new Prerequisite("the mount at " + volume.mount() + " to reconnect to its bricks"));
       case RESPONSIVE, DEAD -> Optional.empty();
     };
-  }
-
-  private static boolean isResponsive(MountStatus mount) {
-    return mount.health() == MountStatus.Health.RESPONSIVE;
   }
 
   private static MountState treeState(MountStatus actual, VolumeSpec volume) {
@@ -271,5 +259,47 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
       case MountStatus.Source.Directory directory -> "directory " + directory.path();
       case MountStatus.Source.Other other -> other.description();
     };
+  }
+
+  /** Takes over the mounts of a volume that were made by hand. */
+  private record AdoptedMountPlanner(VolumeContext context, PlanBuilder builder) {
+    void plan(List<NodeName> servers) {
+      VolumeName volume = context.spec().name();
+      HostPath path = context.spec().mount();
+      var source = new MountStatus.Source.Volume(volume);
+      PlanningInput input = context.input();
+      for (NodeName node : input.spec().nodes().keySet()) {
+        var mount = input.known(node, NodeStatus::mounts).map(all -> all.get(path)).orElse(null);
+        if (mount != null && mount.source().equals(source) && mount.isResponsive()) {
+          switch (mount.adoption().orElse(null)) {
+            case null -> {}
+            case UNMANAGED ->
+                builder.add(
+                    context.subject(), new StorageStep.AdoptMount(node, volume, path, servers));
+            case UNIT_INSTALLED -> complete(new StorageStep.CompleteAdoption(node, volume, path));
+          }
+        }
+      }
+    }
+
+    /** The safety check runs only after the approval, so that writes do not block an idle plan. */
+    private void complete(StorageStep step) {
+      Ledger ledger = context.input().ledger();
+      if (ledger.approvals().contains(ApprovalIds.idFor(step, ledger.revision()))
+          && !canRestartBrick()) {
+        var reason = new DeferredChange.Reason.Prerequisite("all bricks to be online and healed");
+        builder.addWaiting(context.subject(), step.node(), reason);
+      } else {
+        builder.add(context.subject(), step);
+      }
+    }
+
+    /** Asks every member, because only one may have seen yet that its brick has just stopped. */
+    private boolean canRestartBrick() {
+      return !context.isGlusterdRestartPending()
+          && context.pool().members().stream()
+              .map(member -> context.pool().volume(member, context.spec().name()).orElse(null))
+              .allMatch(volume -> volume != null && volume.isHealed() && volume.allBricksOnline());
+    }
   }
 }

@@ -40,10 +40,7 @@ final class PoolView {
     this.input = input;
     this.members = members(input);
     for (NodeName member : members) {
-      input
-          .status(member)
-          .flatMap(status -> status.pool().ifKnown())
-          .ifPresent(pool -> views.put(member, pool));
+      input.known(member, NodeStatus::pool).ifPresent(pool -> views.put(member, pool));
     }
     this.coordinator = findCoordinator();
   }
@@ -80,8 +77,7 @@ final class PoolView {
     PeerId id = input.ledger().peers().get(node);
     return id != null
         && reporters.stream()
-            .flatMap(
-                member -> input.status(member).flatMap(status -> status.pool().ifKnown()).stream())
+            .flatMap(member -> input.known(member, NodeStatus::pool).stream())
             .anyMatch(pool -> pool.peers().containsKey(id));
   }
 
@@ -136,8 +132,7 @@ final class PoolView {
 
   private boolean hasVolumes(NodeName member) {
     return input
-        .status(member)
-        .flatMap(status -> status.volumes().ifKnown())
+        .known(member, NodeStatus::volumes)
         .filter(volumes -> !volumes.isEmpty())
         .isPresent();
   }
@@ -265,21 +260,14 @@ final class PoolView {
       return Optional.of("glusterd on " + member + " to respond");
     }
     long up = 1 + connected(pool.get());
+    var ledger = input.ledger();
     long size =
-        1
-            + pool.get().peers().keySet().stream()
-                .filter(id -> !input.ledger().isLostPeer(id))
-                .count();
+        1 + pool.get().peers().keySet().stream().filter(id -> !ledger.isLostPeer(id)).count();
     return up > size / 2
         ? Optional.empty()
         : Optional.of(
-            "a majority of the Gluster nodes to be connected: "
-                + member
-                + " is connected to only "
-                + up
-                + " of "
-                + size
-                + " members, including itself");
+            "a majority of the Gluster nodes to be connected: %s is connected to only %s of %s members, including itself"
+                .formatted(member, up, size));
   }
 
   /**
@@ -293,14 +281,10 @@ final class PoolView {
     input.ledger().volumes().values().stream()
         .filter(VolumeRecord.Created.class::isInstance)
         .flatMap(volumeRecord -> ((VolumeRecord.Created) volumeRecord).bricks().stream())
-        .flatMap(brick -> Optional.ofNullable(peer(brick.node())).stream())
+        .flatMap(brick -> Optional.ofNullable(input.ledger().peers().get(brick.node())).stream())
         .forEach(all::add);
     all.removeIf(input.ledger()::isLostPeer);
     return 2 * (1 + connected(known)) <= all.size();
-  }
-
-  private @Nullable PeerId peer(NodeName node) {
-    return input.ledger().peers().get(node);
   }
 
   /** Returns the volume as the coordinator reports it. */
@@ -309,10 +293,7 @@ final class PoolView {
   }
 
   Optional<GlusterVolume> volume(NodeName member, VolumeName name) {
-    return input
-        .status(member)
-        .flatMap(status -> status.volumes().ifKnown())
-        .flatMap(volumes -> Optional.ofNullable(volumes.get(name)));
+    return input.known(member, NodeStatus::volumes).map(volumes -> volumes.get(name));
   }
 
   /** Returns true if every member confirms that the volume does not exist. */

@@ -11,11 +11,11 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
-import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.StorageStep.ReplaceBrick;
 import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
@@ -91,13 +91,8 @@ final class ReplaceBrickPlanner {
             () -> propose(lost, newBrick, actual));
   }
 
-  private void awaitDisk(BrickLocation newBrick, HostPath disk) {
-    builder.addWaiting(
-        context.subject(), newBrick.node(), VolumeContext.diskNotMounted(newBrick.node(), disk));
-  }
-
   private void propose(BrickLocation lost, BrickLocation newBrick, GlusterVolume actual) {
-    StorageStep.ReplaceBrick step = step(lost, newBrick, actual);
+    ReplaceBrick step = step(lost, newBrick, actual);
     if (step.impact() == Impact.SAFE || isApproved(step)) {
       VolumeRecord.BrickReplacement replacement = new VolumeRecord.BrickReplacement(lost, newBrick);
       builder.add(
@@ -119,19 +114,20 @@ final class ReplaceBrickPlanner {
 
   private void advance(VolumeRecord.BrickReplacement replacement, GlusterVolume actual) {
     switch (context.directoryAt(replacement.newBrick())) {
-      case DirectoryState.Absent absent -> createBrick(replacement.newBrick());
+      case DirectoryState.Absent absent -> context.createBrick(builder, replacement.newBrick());
       case DirectoryState.Ready(boolean complete) -> {
         if (complete) {
           replace(replacement, actual);
         } else {
-          createBrick(replacement.newBrick());
+          context.createBrick(builder, replacement.newBrick());
         }
       }
       case DirectoryState.InUse _, DirectoryState.Foreign _ -> retryElsewhere(replacement, actual);
       case DirectoryState.Unknown(String reason) ->
           builder.addWaiting(
               context.subject(), replacement.newBrick().node(), new Reason.Unknown(reason));
-      case DirectoryState.DiskMissing(HostPath disk) -> awaitDisk(replacement.newBrick(), disk);
+      case DirectoryState.DiskMissing(HostPath disk) ->
+          context.waitForDisk(builder, replacement.newBrick().node(), disk);
     }
   }
 
@@ -148,26 +144,17 @@ final class ReplaceBrickPlanner {
         : bricks.confirmsNoChangeBy(replacement.newBrick().node())) {
       propose(replacement.oldBrick(), actual);
     } else {
-      builder.addWaiting(
-          context.subject(),
-          new Reason.Prerequisite(
-              "all Gluster nodes to confirm that no volume uses the new brick"));
+      builder.waitFor(
+          context.subject(), "all Gluster nodes to confirm that no volume uses the new brick");
     }
   }
 
   private boolean isReplacement(Step step) {
-    return step instanceof StorageStep.ReplaceBrick replace
-        && replace.volume().equals(context.spec().name());
+    return step instanceof ReplaceBrick replace && replace.volume().equals(context.spec().name());
   }
 
   private boolean isDone(VolumeRecord.BrickReplacement replacement, GlusterVolume actual) {
     return actual.bricks().stream().anyMatch(brick -> context.isAt(brick, replacement.newBrick()));
-  }
-
-  private void createBrick(BrickLocation newBrick) {
-    builder.add(
-        context.subject(),
-        new StorageStep.CreateBrick(newBrick.node(), context.spec().name(), newBrick));
   }
 
   private void replace(VolumeRecord.BrickReplacement replacement, GlusterVolume actual) {
@@ -254,8 +241,8 @@ final class ReplaceBrickPlanner {
         actual.bricks().stream()
             .filter(brick -> !context.isAt(brick, replacement.oldBrick()))
             .toList();
-    long up = others.stream().filter(brick -> brick.state() == Brick.State.ONLINE).count();
-    boolean healed = actual.pendingHeals().equals(Fact.known(0));
+    long up = others.stream().filter(Brick::isOnline).count();
+    boolean healed = actual.isHealed();
     if (others.isEmpty()) {
       return Optional.of(new Reason.Unsafe(List.of("this is the volume's only brick")));
     }
@@ -271,11 +258,10 @@ final class ReplaceBrickPlanner {
    * The new brick's node runs the command, so that the approval ID does not depend on the
    * coordinator.
    */
-  private StorageStep.ReplaceBrick step(
-      BrickLocation old, BrickLocation newBrick, GlusterVolume actual) {
+  private ReplaceBrick step(BrickLocation old, BrickLocation newBrick, GlusterVolume actual) {
     Loss loss =
         context.isBlank(old) && old.node().equals(newBrick.node()) ? Loss.NONE : Loss.REPLICA;
-    return new StorageStep.ReplaceBrick(
+    return new ReplaceBrick(
         newBrick.node(),
         actual.name(),
         actual.id(),
@@ -286,11 +272,8 @@ final class ReplaceBrickPlanner {
   }
 
   private boolean isApproved(StorageStep step) {
-    return context
-        .input()
-        .ledger()
-        .approvals()
-        .contains(ApprovalIds.idFor(step, context.input().ledger().revision()));
+    var ledger = context.input().ledger();
+    return ledger.approvals().contains(ApprovalIds.idFor(step, ledger.revision()));
   }
 
   /** A reused disk can contain bricks that are not in the ledger. */

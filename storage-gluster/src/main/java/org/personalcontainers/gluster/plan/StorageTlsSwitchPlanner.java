@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.ledger.LedgerEntry.StorageTlsChanged;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.OperationTask.SwitchStorageTls;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -20,6 +20,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
@@ -33,7 +34,7 @@ import org.personalcontainers.core.step.WriteLedger;
 record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
   void plan() {
     for (Operation operation : input.ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.SwitchStorageTls(boolean enabled)) {
+      if (operation.task() instanceof SwitchStorageTls(boolean enabled)) {
         run(new OperationSteps(operation, input, builder), enabled);
         return;
       }
@@ -48,8 +49,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
 
   private void start(boolean enabled) {
     if (!StorageTlsPlanner.hasVolumes(input)) {
-      builder.add(
-          StorageTlsPlanner.SUBJECT, new WriteLedger(new LedgerEntry.StorageTlsChanged(enabled)));
+      builder.add(StorageTlsPlanner.SUBJECT, new WriteLedger(new StorageTlsChanged(enabled)));
       return;
     }
     findBlocker(enabled)
@@ -57,10 +57,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
             reason -> builder.addWaiting(StorageTlsPlanner.SUBJECT, reason),
             () ->
                 OperationSteps.start(
-                    input,
-                    builder,
-                    StorageTlsPlanner.SUBJECT,
-                    new OperationTask.SwitchStorageTls(enabled)));
+                    input, builder, StorageTlsPlanner.SUBJECT, new SwitchStorageTls(enabled)));
   }
 
   private Optional<Reason> findBlocker(boolean enabled) {
@@ -101,7 +98,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
   private void run(OperationSteps steps, boolean enabled) {
     if (input.ledger().usesStorageTls() != enabled) {
       if (areServicesStopped(steps) && areOptionsSet(steps, enabled)) {
-        steps.add(new WriteLedger(new LedgerEntry.StorageTlsChanged(enabled)));
+        steps.add(new WriteLedger(new StorageTlsChanged(enabled)));
       }
       return;
     }
@@ -159,7 +156,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
         steps.progress("changing the options of volume " + name, 0, 0);
         pool.commandBlocker()
             .ifPresentOrElse(
-                blocker -> steps.waitFor(new Reason.Prerequisite(blocker)),
+                blocker -> steps.waitFor(blocker),
                 () ->
                     volume.ifPresent(
                         it ->
@@ -174,10 +171,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
 
   private boolean isSwitched(NodeName node, boolean enabled) {
     List<MountStatus.Source> mounted =
-        mounts(node)
-            .filter(mount -> mount.health() == MountStatus.Health.RESPONSIVE)
-            .map(MountStatus::source)
-            .toList();
+        mounts(node).filter(MountStatus::isResponsive).map(MountStatus::source).toList();
     return input
             .storageTls(node)
             .filter(tls -> tls.mode() == StorageTlsStatus.Mode.of(enabled))
@@ -186,7 +180,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
   }
 
   private Stream<MountStatus> mounts(NodeName node) {
-    return input.status(node).flatMap(status -> status.mounts().ifKnown()).stream()
+    return input.known(node, NodeStatus::mounts).stream()
         .flatMap(mounts -> mounts.values().stream());
   }
 

@@ -103,15 +103,11 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
 
     /** A peer that missed the deletion restores the volume, so every peer must confirm it. */
     private boolean deleteInGluster() {
+      var peers = input.ledger().peers();
       Optional<Reason> unknown =
           input.spec().nodes().keySet().stream()
-              .filter(
-                  node ->
-                      !(record instanceof VolumeRecord.Local)
-                          && input.ledger().peers().containsKey(node))
-              .filter(
-                  node ->
-                      input.status(node).flatMap(status -> status.volumes().ifKnown()).isEmpty())
+              .filter(node -> !(record instanceof VolumeRecord.Local) && peers.containsKey(node))
+              .filter(node -> input.known(node, NodeStatus::volumes).isEmpty())
               .findFirst()
               .map(node -> new Reason.Unknown(node + " does not report its Gluster volumes"));
       Optional<GlusterVolume> volume = input.volume(name);
@@ -129,7 +125,7 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
           .findFirst()
           .ifPresentOrElse(
               status -> steps.add(new StorageStep.DeleteVolume(status.node(), name, volume.id())),
-              () -> steps.waitFor(new Reason.Prerequisite("all Gluster peers to be connected")));
+              () -> steps.waitFor("all Gluster peers to be connected"));
     }
 
     /** Gluster deletes a volume only while all peers are connected. */

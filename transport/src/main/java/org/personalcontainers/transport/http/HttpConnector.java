@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 import jdk.net.UnixDomainPrincipal;
+import org.personalcontainers.transport.acceptor.Sockets;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RemotePeer;
 
@@ -94,7 +95,7 @@ record HttpConnector(SocketAddress address, String endpoint, String host, Handsh
       }
       return connection;
     } catch (IOException e) {
-      ClientConnection.closeQuietly(channel);
+      Sockets.closeQuietly(channel);
       throw toNotSent(e, deadlineNanos - System.nanoTime() <= 0, timeout);
     }
   }
@@ -132,10 +133,8 @@ record HttpConnector(SocketAddress address, String endpoint, String host, Handsh
   private RequestNotSentException toNotSent(IOException e, boolean timedOut, Duration timeout) {
     if (timedOut) {
       return new RequestNotSentException(
-          "cannot connect to "
-              + endpoint
-              + ": timed out after "
-              + BoundedHttpClient.format(timeout),
+          "cannot connect to %s: timed out after %s"
+              .formatted(endpoint, BoundedHttpClient.format(timeout)),
           e);
     }
     return e instanceof RequestNotSentException notSent
@@ -191,6 +190,13 @@ record HttpConnector(SocketAddress address, String endpoint, String host, Handsh
           return count;
         }
       };
+    }
+  }
+
+  /** Thrown if no connection could be established. Nothing was sent. */
+  public static final class ConnectFailedException extends RequestNotSentException {
+    ConnectFailedException(String endpoint, IOException cause) {
+      super("cannot connect to " + endpoint + ": " + cause.getMessage(), cause);
     }
   }
 }

@@ -64,7 +64,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
         instanceof ComposeParseResult.Parsed(ComposeFile file, var _))) {
       return List.of("this manager cannot parse the stored compose file");
     }
-    ComposeNode root = new ComposeNode(KeyPath.ROOT, file.document());
+    ComposeNode root = ComposeNode.root(file);
     List<String> found = new ArrayList<>();
     for (ComposeService service : file.services().values()) {
       ComposeNode node = root.descendant("services", service.name().value()).orElseThrow();
@@ -107,7 +107,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   }
 
   private static Stream<String> externalNames(ComposeNode root, ResourceName key) {
-    return root.descendant("networks", key.value()).filter(ComposePrivileges::isExternal).stream()
+    return root.descendant("networks", key.value()).filter(ComposeNode::isExternal).stream()
         .flatMap(network -> names(network, key).stream());
   }
 
@@ -123,8 +123,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
                 Stream.concat(
                     Stream.concat(
                         Stream.of(service.name().value()), text(node, "hostname").stream()),
-                    node.descendant("networks", key.value(), "aliases").stream()
-                        .flatMap(aliases -> aliases.items().stream())
+                    node.itemsAt("networks", key.value(), "aliases").stream()
                         .flatMap(alias -> alias.text().stream())))
         .filter(name -> !name.matches("[A-Za-z0-9-]+|" + stack + "_[\\w-]+"))
         .map(
@@ -135,7 +134,8 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
 
   private static Stream<String> options(ComposeNode service) {
     List<String> found = new ArrayList<>();
-    items(service, "cap_add")
+    service
+        .itemsAt("cap_add")
         .forEach(item -> found.add("cap_add: " + item.text().orElse("") + " adds a capability"));
     ComposeLabels.of(service.child("sysctls")).keySet().stream()
         .filter(name -> !SAFE_SYSCTL.matcher(name).matches())
@@ -146,7 +146,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
     text(service, "logging", "driver")
         .filter(driver -> !SAFE_LOG_DRIVERS.contains(driver))
         .ifPresent(driver -> found.add("logging: driver " + driver + " runs on the host"));
-    items(service, "volumes").stream()
+    service.itemsAt("volumes").stream()
         .flatMap(mount -> text(mount, "type").stream())
         .filter(type -> !SAFE_MOUNT_TYPES.contains(type))
         .forEach(type -> found.add("volumes: type " + type + " is not volume, bind or tmpfs"));
@@ -190,7 +190,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
     if (VolumeMount.hasDriver(volume) && !isBlockVolume(volume)) {
       return Optional.of(key + " has a driver or driver_opts, which can mount any host path");
     }
-    return isExternal(volume) || hasForeignName(volume)
+    return volume.isExternal() || hasForeignName(volume)
         ? Optional.of(key + " is external, or its name does not start with " + stack + "_")
         : Optional.empty();
   }
@@ -214,7 +214,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   }
 
   private Optional<String> networkDefinition(ComposeNode network, ResourceName key) {
-    if (isExternal(network)) {
+    if (network.isExternal()) {
       return names(network, key).stream()
           .filter(name -> !isClusterOverlay(name))
           .findFirst()
@@ -265,16 +265,8 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
                     .isEmpty())
         .map(
             key ->
-                section
-                    + ": "
-                    + key
-                    + " is external and no cluster secret, or its name does not start with "
-                    + stack
-                    + "_");
-  }
-
-  private static boolean isExternal(ComposeNode node) {
-    return node.child("external").filter(external -> !external.hasText("false")).isPresent();
+                "%s: %s is external and no cluster secret, or its name does not start with %s_"
+                    .formatted(section, key, stack));
   }
 
   private boolean hasForeignName(ComposeNode node) {
@@ -290,10 +282,6 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   }
 
   private static Optional<String> text(ComposeNode node, String... keys) {
-    return node.descendant(keys).flatMap(ComposeNode::text);
-  }
-
-  private static List<ComposeNode> items(ComposeNode node, String key) {
-    return node.child(key).map(ComposeNode::items).orElse(List.of());
+    return node.textAt(keys);
   }
 }

@@ -63,12 +63,9 @@ final class ComposeReferenceCheck {
   private void reject(ComposeNode node, Section section, String name, Set<String> names) {
     boolean secret = diagnostics.isSecret(node.tree().position());
     diagnostics.reject(
-        node.path(),
-        node.tree(),
-        (secret ? "the interpolated value" : quoted(name))
-            + " is not defined under the top-level "
-            + section.key()
-            + " key",
+        node,
+        "%s is not defined under the top-level %s key"
+            .formatted(secret ? "the interpolated value" : quoted(name), section.key()),
         diagnostics
             .problems()
             .suggest(secret ? "" : name, names)

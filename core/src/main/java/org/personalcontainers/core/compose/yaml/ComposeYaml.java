@@ -1,27 +1,40 @@
 package org.personalcontainers.core.compose.yaml;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
+import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackSetting;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.DecodedText;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
+import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.SourcePosition;
-import org.personalcontainers.core.spec.tree.SourceText;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.spec.tree.YamlNode.Extent;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.spec.tree.YamlNode.Style;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
 /**
@@ -37,9 +50,9 @@ public final class ComposeYaml {
    */
   public static ComposeParseResult parse(String file, String text, VariableValues values) {
     ParseContext problems = new ParseContext(ComposeErrorHints.COMPOSE, file, text);
-    return switch (SourceText.of(text, problems)) {
-      case SourceText.Invalid() -> new ComposeParseResult.Invalid(problems.problems());
-      case SourceText.Lines(var lines) ->
+    return switch (SanitizedSource.of(text, problems)) {
+      case SanitizedSource.Invalid() -> new ComposeParseResult.Invalid(problems.problems());
+      case SanitizedSource.Lines(var lines) ->
           parse(lines, problems, new ParseContext(ComposeErrorHints.COMPOSE, file, text), values);
     };
   }
@@ -56,13 +69,13 @@ public final class ComposeYaml {
   private static ComposeParseResult parse(
       List<String> lines, ParseContext problems, ParseContext notices, VariableValues values) {
     ComposeDiagnostics diagnostics = new ComposeDiagnostics(problems, notices);
-    YamlNode.Mapping tree = new YamlTreeReader(lines, problems).read();
+    Mapping tree = new YamlTreeReader(lines, problems).read();
     StackSettingsParser settings = settings(lines, tree, values, diagnostics);
     VariableValues all = settings.applyTo(values);
     Interpolator interpolator = new Interpolator(all::find, new DollarSignLocator(lines), problems);
     interpolator.allowUnset(settings.settings(), notices);
     ComposeNormalizer normalizer = new ComposeNormalizer(interpolator, diagnostics);
-    YamlNode.Mapping enabled =
+    Mapping enabled =
         new ProfileFilter(normalizer, diagnostics, all)
             .apply(new ExtendsResolver(diagnostics, tree).resolve());
     Optional<YamlNode> normalized =
@@ -70,12 +83,11 @@ public final class ComposeYaml {
             KeyPath.ROOT,
             ComposeSchema.DOCUMENT,
             ServiceBuilds.apply(enabled, normalizer, diagnostics, all));
-    YamlNode.Mapping document =
-        normalized.orElse(enabled) instanceof YamlNode.Mapping mapping ? mapping : enabled;
-    YamlNode.Mapping routed =
+    Mapping document = normalized.orElse(enabled) instanceof Mapping mapping ? mapping : enabled;
+    Mapping routed =
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
             .translate(OnlyIfFilter.apply(document), all);
-    YamlNode.Mapping translated = translate(routed, diagnostics);
+    Mapping translated = translate(routed, diagnostics);
     boolean isolated =
         new ComposeNode(KeyPath.ROOT, tree)
             .child(StackIsolation.KEY)
@@ -91,19 +103,28 @@ public final class ComposeYaml {
         : new ComposeParseResult.Invalid(problems.problems());
   }
 
+  /** Returns empty if an older version rendered a file that no longer parses. */
+  public static Optional<ComposeFile> parse(RenderedStack stack) {
+    return parse("stack", stack.compose(), VariableValues.NONE)
+            instanceof ComposeParseResult.Parsed(var file, _)
+        ? Optional.of(file)
+        : Optional.empty();
+  }
+
+  /** Returns no services if the file no longer parses. */
+  public static Stream<ComposeService> services(RenderedStack stack) {
+    return parse(stack).stream().flatMap(file -> file.services().values().stream());
+  }
+
   /** Replaces the keys that only docker compose understands with their swarm equivalents. */
-  private static YamlNode.Mapping translate(
-      YamlNode.Mapping document, ComposeDiagnostics diagnostics) {
-    YamlNode.Mapping networked = new NetworkKeyTranslator(diagnostics, document).translate();
+  private static Mapping translate(Mapping document, ComposeDiagnostics diagnostics) {
+    Mapping networked = new NetworkKeyTranslator(diagnostics, document).translate();
     return new TmpfsConverter(diagnostics)
         .convert(new ServiceKeyTranslator(diagnostics).translate(networked));
   }
 
   private static StackSettingsParser settings(
-      List<String> lines,
-      YamlNode.Mapping tree,
-      VariableValues values,
-      ComposeDiagnostics diagnostics) {
+      List<String> lines, Mapping tree, VariableValues values, ComposeDiagnostics diagnostics) {
     Interpolator interpolator =
         new Interpolator(values::find, new DollarSignLocator(lines), diagnostics.problems());
     StackSettingsParser parser = new StackSettingsParser(interpolator, diagnostics);
@@ -118,10 +139,10 @@ public final class ComposeYaml {
    */
   public static List<StackSetting> settings(String text, VariableValues values) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
-    return switch (SourceText.of(text, context)) {
-      case SourceText.Invalid() -> List.of();
-      case SourceText.Lines(var lines) -> {
-        YamlNode.Mapping tree = new YamlTreeReader(lines, context).read();
+    return switch (SanitizedSource.of(text, context)) {
+      case SanitizedSource.Invalid() -> List.of();
+      case SanitizedSource.Lines(var lines) -> {
+        Mapping tree = new YamlTreeReader(lines, context).read();
         yield settings(lines, tree, values, new ComposeDiagnostics(context, context)).settings();
       }
     };
@@ -130,7 +151,7 @@ public final class ComposeYaml {
   /** Returns the values as {@link #parse} uses them, with the defaults of the file's settings. */
   public static VariableValues withDefaults(String text, VariableValues values) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
-    return SourceText.of(text, context) instanceof SourceText.Lines(var lines)
+    return SanitizedSource.of(text, context) instanceof SanitizedSource.Lines(var lines)
         ? settings(
                 lines,
                 new YamlTreeReader(lines, context).read(),
@@ -143,9 +164,9 @@ public final class ComposeYaml {
   /** Returns the file as it was written, without interpolation. Errors are ignored. */
   public static YamlNode tree(String text) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
-    return switch (SourceText.of(text, context)) {
-      case SourceText.Invalid() -> new YamlNode.Invalid(new SourcePosition(1, 1));
-      case SourceText.Lines(var lines) -> new YamlTreeReader(lines, context).read();
+    return switch (SanitizedSource.of(text, context)) {
+      case SanitizedSource.Invalid() -> new YamlNode.Invalid(new SourcePosition(1, 1));
+      case SanitizedSource.Lines(var lines) -> new YamlTreeReader(lines, context).read();
     };
   }
 
@@ -185,7 +206,7 @@ public final class ComposeYaml {
             YamlTreeEdits.update(service, "deploy", deploy -> addConstraint(deploy, constraint)));
   }
 
-  static YamlNode.Mapping addConstraint(YamlNode.Mapping deploy, String constraint) {
+  static Mapping addConstraint(Mapping deploy, String constraint) {
     return YamlTreeEdits.update(
         deploy,
         "placement",
@@ -194,7 +215,7 @@ public final class ComposeYaml {
 
   /** Returns whether the tasks of a service in a rendered file cannot all run on one node. */
   public static boolean needsSeveralNodes(ComposeFile rendered, ComposeService service) {
-    YamlNode.Mapping document = rendered.document();
+    Mapping document = rendered.document();
     return ServiceDefaults.needsSeveralNodes(
         YamlTreeEdits.child(document, "services")
             .flatMap(services -> YamlTreeEdits.child(services, service.name().value()))
@@ -206,13 +227,13 @@ public final class ComposeYaml {
   private static String editServices(
       ComposeFile rendered,
       Map<ServiceName, String> arguments,
-      BiFunction<YamlNode.Mapping, String, YamlNode.Mapping> change) {
+      BiFunction<Mapping, String, Mapping> change) {
     return ComposePrinter.print(
         YamlTreeEdits.update(
             rendered.document(),
             "services",
             services -> {
-              YamlNode.Mapping changed = services;
+              Mapping changed = services;
               for (Map.Entry<ServiceName, String> argument : arguments.entrySet()) {
                 changed =
                     YamlTreeEdits.update(
@@ -231,7 +252,7 @@ public final class ComposeYaml {
             rendered.document(),
             "services",
             all -> {
-              YamlNode.Mapping rest = all;
+              Mapping rest = all;
               for (ServiceName service : services) {
                 rest = YamlTreeEdits.without(rest, service.value());
               }
@@ -280,5 +301,143 @@ public final class ComposeYaml {
             file.document(),
             (_, service) -> YamlTreeEdits.withItem(service, "cap_drop", "NET_RAW")),
         file.services());
+  }
+
+  /**
+   * Removes the services that have {@code profiles} of which none is enabled. It runs before
+   * validation, so that such a service can use keys and variables that are not available.
+   */
+  private static final class ProfileFilter {
+    static final String KEY = "profiles";
+
+    private final ComposeNormalizer normalizer;
+    private final ComposeDiagnostics diagnostics;
+    private final List<String> enabled;
+
+    ProfileFilter(
+        ComposeNormalizer normalizer, ComposeDiagnostics diagnostics, VariableValues values) {
+      this.normalizer = normalizer;
+      this.diagnostics = diagnostics;
+      String names = values.find(VariableName.PROFILES).map(VariableValue::reveal).orElse("");
+      this.enabled = List.of(names.split(",", -1)).stream().map(String::strip).toList();
+    }
+
+    Mapping apply(Mapping document) {
+      Optional<Mapping> services = YamlTreeEdits.child(document, "services");
+      if (services.isEmpty()) {
+        return document;
+      }
+      ComposeNode section = new ComposeNode(KeyPath.ROOT.key("services"), services.get());
+      Map<String, YamlNode.Entry> kept = new LinkedHashMap<>(services.get().byKey());
+      kept.keySet()
+          .removeIf(name -> section.descendant(name, KEY).filter(this::isDisabled).isPresent());
+      if (kept.isEmpty() && !section.entries().isEmpty()) {
+        diagnostics.reject(
+            section,
+            "all services belong to profiles, and none of them is enabled",
+            "pass --profile NAME, or add " + VariableName.PROFILES + "=NAME to .env");
+      }
+      return YamlTreeEdits.mapServices(
+          YamlTreeEdits.with(document, "services", YamlTreeEdits.with(services.get(), kept)),
+          (_, service) -> YamlTreeEdits.without(service, KEY));
+    }
+
+    private boolean isDisabled(ComposeNode node) {
+      List<String> profiles =
+          normalizer.normalize(node.path(), ComposeSchema.TEXTS, node.tree()).stream()
+              .flatMap(list -> new ComposeNode(node.path(), list).items().stream())
+              .flatMap(item -> item.text().stream())
+              .filter(name -> !name.isEmpty())
+              .toList();
+      if (profiles.isEmpty() || enabled.contains("*") || !Collections.disjoint(profiles, enabled)) {
+        return false;
+      }
+      boolean secret =
+          node.items().stream().anyMatch(i -> diagnostics.isSecret(i.tree().position()));
+      diagnostics.warn(
+          node,
+          "the service is not deployed, because its profile is not enabled",
+          "to deploy it, pass --profile " + (secret ? "NAME" : profiles.getFirst()));
+      return true;
+    }
+  }
+
+  /**
+   * Converts a service's {@code tmpfs:} and {@code shm_size:} keys, which {@code docker stack
+   * deploy} ignores, to equivalent entries under {@code volumes:}.
+   */
+  private record TmpfsConverter(ComposeDiagnostics diagnostics) {
+    private static final String KEY = "tmpfs";
+    private static final String SHM_SIZE = "shm_size";
+    private static final String SHM = "/dev/shm";
+    private static final String MOUNTS = "volumes";
+    private static final Pattern SIZE = Pattern.compile("size=([0-9]{1,9})([kKmMgG]?)");
+    private static final Map<String, Long> UNITS =
+        Map.of("", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
+
+    Mapping convert(Mapping document) {
+      return YamlTreeEdits.mapServices(document, this::convert);
+    }
+
+    private Mapping convert(ComposeNode service, Mapping mapping) {
+      Optional<ComposeNode> tmpfs = service.child(KEY);
+      Optional<ComposeNode> shmSize = service.child(SHM_SIZE);
+      if (tmpfs.isEmpty() && shmSize.isEmpty()) {
+        return mapping;
+      }
+      List<YamlNode> mounts = new ArrayList<>();
+      service.itemsAt(MOUNTS).forEach(node -> mounts.add(node.tree()));
+      tmpfs.ifPresent(list -> list.items().forEach(node -> mounts.add(mount(node))));
+      if (shmSize.isPresent() && mounts.stream().noneMatch(TmpfsConverter::mountsShm)) {
+        YamlNode size = shmSize.get().tree();
+        mounts.add(
+            YamlTreeEdits.update(
+                mount(size.position(), SHM), KEY, all -> YamlTreeEdits.with(all, "size", size)));
+      }
+      SourcePosition position = tmpfs.or(() -> shmSize).orElseThrow().tree().position();
+      return YamlTreeEdits.with(
+          YamlTreeEdits.without(YamlTreeEdits.without(mapping, KEY), SHM_SIZE),
+          MOUNTS,
+          new YamlNode.Sequence(position, mounts, Extent.COMPLETE));
+    }
+
+    private static boolean mountsShm(YamlNode mount) {
+      ComposeNode node = new ComposeNode(KeyPath.ROOT, mount);
+      return List.of(node.child("target").orElse(node).text().orElse("").split(":", -1))
+          .contains(SHM);
+    }
+
+    private static Mapping mount(SourcePosition position, String target) {
+      Mapping typed = YamlTreeEdits.withDefault(YamlTreeEdits.empty(position), "type", KEY);
+      return YamlTreeEdits.withDefault(typed, "target", target);
+    }
+
+    /** Converts an entry such as {@code /run} or {@code /run:size=64m,mode=1777}. */
+    private YamlNode mount(ComposeNode node) {
+      List<String> fields = List.of(node.text().orElse("").split("[:,]", -1));
+      Mapping mount = mount(node.tree().position(), fields.getFirst());
+      List<String> options = fields.subList(1, fields.size());
+      List<Matcher> sizes = options.stream().map(SIZE::matcher).filter(Matcher::matches).toList();
+      if (sizes.size() < options.size()) {
+        warnIgnoredOptions(node);
+      }
+      return sizes.isEmpty()
+          ? mount
+          : YamlTreeEdits.update(mount, KEY, all -> withSize(all, sizes.getLast()));
+    }
+
+    private static Mapping withSize(Mapping options, Matcher size) {
+      long unit = UNITS.getOrDefault(size.group(2).toLowerCase(Locale.ROOT), 1L);
+      String bytes = String.valueOf(Long.parseLong(size.group(1)) * unit);
+      return YamlTreeEdits.with(
+          options, "size", new YamlNode.Scalar(options.position(), bytes, Style.PLAIN));
+    }
+
+    private void warnIgnoredOptions(ComposeNode node) {
+      diagnostics.warn(
+          node,
+          "swarm supports only the size option for tmpfs, such as size=64m",
+          "remove the other options");
+    }
   }
 }

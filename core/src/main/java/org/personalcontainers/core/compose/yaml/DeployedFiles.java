@@ -29,7 +29,6 @@ import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.tree.FileProblem;
-import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -99,7 +98,7 @@ public final class DeployedFiles {
   }
 
   private static boolean isExecutable(ComposeFile rendered, BindSourcePath path) {
-    return root(rendered).children("services").stream()
+    return ComposeNode.root(rendered).children("services").stream()
         .flatMap(service -> service.child("configs").stream())
         .flatMap(grants -> grants.items().stream())
         .filter(grant -> grant.child("mode").isPresent())
@@ -111,12 +110,8 @@ public final class DeployedFiles {
     return ComposeLabels.of(node(file, service).child("environment"));
   }
 
-  private static ComposeNode root(ComposeFile file) {
-    return new ComposeNode(KeyPath.ROOT, file.document());
-  }
-
   private static ComposeNode node(ComposeFile file, ComposeService service) {
-    return root(file).descendant("services", service.name().value()).orElseThrow();
+    return ComposeNode.root(file).descendant("services", service.name().value()).orElseThrow();
   }
 
   /**
@@ -155,7 +150,8 @@ public final class DeployedFiles {
       for (ConfigOrSecret object :
           (section.equals("configs") ? edited.configs() : edited.secrets()).values()) {
         if (object.source() instanceof ConfigOrSecret.Local(var path)) {
-          ComposeNode node = root(edited).descendant(section, object.key().value()).orElseThrow();
+          ComposeNode node =
+              ComposeNode.root(edited).descendant(section, object.key().value()).orElseThrow();
           Optional.ofNullable(files.get(path))
               .map(SwarmConfigOrSecret::base64)
               .or(
@@ -216,11 +212,7 @@ public final class DeployedFiles {
       if (!resources.envFiles().isEmpty() && !variables.isEmpty()) {
         UnaryOperator<YamlNode.Mapping> add =
             tree -> YamlTreeEdits.withSettings(tree, "environment", variables);
-        document =
-            YamlTreeEdits.update(
-                document,
-                "services",
-                all -> YamlTreeEdits.update(all, service.name().value(), add));
+        document = YamlTreeEdits.updateService(document, service.name().value(), add);
       }
       services.put(
           service.name(),

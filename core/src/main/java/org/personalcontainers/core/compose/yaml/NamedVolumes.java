@@ -93,11 +93,7 @@ public final class NamedVolumes {
 
   /** Returns empty if a block volume cannot have this name. */
   public static Optional<BlockVolumeName> blockName(String volume) {
-    try {
-      return Optional.of(new BlockVolumeName(volume));
-    } catch (InvalidValueException e) {
-      return Optional.empty();
-    }
+    return InvalidValueException.ifValid(() -> new BlockVolumeName(volume));
   }
 
   /** Returns the block volumes of a rendered file. They stay on the node of a pinned service. */
@@ -139,10 +135,7 @@ public final class NamedVolumes {
       Optional<NodeName> node = Optional.ofNullable(nodes.get(service.name()));
       if (node.isPresent() || service.metadata().deployLabels().containsKey(NODE_LABEL)) {
         document =
-            YamlTreeEdits.update(
-                document,
-                "services",
-                all -> YamlTreeEdits.update(all, service.name().value(), old -> label(old, node)));
+            YamlTreeEdits.updateService(document, service.name().value(), old -> label(old, node));
       }
     }
     return new ComposeFile(

@@ -89,10 +89,7 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
                     .ifPresent(it -> labels.put(JobSchedule.LABEL, it.value())),
             () ->
                 diagnostics.reject(
-                    schedule.path(),
-                    schedule.tree(),
-                    "cron is missing",
-                    "add a schedule, such as cron: \"0 3 * * *\""));
+                    schedule, "cron is missing", "add a schedule, such as cron: \"0 3 * * *\""));
     schedule
         .child("time_zone")
         .flatMap(ComposeNode::scalar)
@@ -103,8 +100,7 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
           .ifPresent(
               it ->
                   diagnostics.reject(
-                      it.path(),
-                      it.tree(),
+                      it,
                       key + " cannot be used with " + SCHEDULE,
                       "remove it; each run is one task, which is not restarted"));
     }
@@ -112,11 +108,8 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
         YamlTreeEdits.without(YamlTreeEdits.without(service, SCHEDULE), "restart"),
         "deploy",
         deploy -> {
-          YamlNode.Mapping result =
-              YamlTreeEdits.with(
-                  deploy,
-                  "replicas",
-                  new YamlNode.Scalar(deploy.position(), "0", YamlNode.Style.PLAIN));
+          var scalar = new YamlNode.Scalar(deploy.position(), "0", YamlNode.Style.PLAIN);
+          YamlNode.Mapping result = YamlTreeEdits.with(deploy, "replicas", scalar);
           result =
               put(
                   result,

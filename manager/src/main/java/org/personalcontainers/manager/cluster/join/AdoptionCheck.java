@@ -153,7 +153,7 @@ record AdoptionCheck(HandBuiltCluster cluster, ClusterSpec spec) {
       NodeStatus host = Objects.requireNonNull(cluster.members().get(cluster.host(brick))).status();
       BrickRootContent root =
           HandBuiltCluster.known(host, "its bricks", host.bricks()).get(volume.name());
-      if (brick.state() != Brick.State.ONLINE
+      if (!brick.isOnline()
           || root == null
           || !BrickId.adopted(volume.id()).equals(root.markers().get(BrickLocation.ADOPTED))) {
         throw refuse(
@@ -177,19 +177,16 @@ record AdoptionCheck(HandBuiltCluster cluster, ClusterSpec spec) {
   }
 
   private static void checkOptions(GlusterVolume volume) {
-    volume
-        .options()
-        .forEach(
-            (option, value) -> {
-              Pattern unsupported = UNSUPPORTED_OPTIONS.get(option);
-              if (unsupported != null && unsupported.matcher(value).matches()) {
-                throw refuse(
-                    "volume %s has the unsupported option %s: %s"
-                        .formatted(volume.name(), option, value),
-                    "to turn it off, run: gluster volume reset %s %s"
-                        .formatted(volume.name(), option));
-              }
-            });
+    for (var entry : volume.options().entrySet()) {
+      var option = entry.getKey();
+      var value = entry.getValue();
+      Pattern unsupported = UNSUPPORTED_OPTIONS.get(option);
+      if (unsupported != null && unsupported.matcher(value).matches()) {
+        throw refuse(
+            "volume %s has the unsupported option %s: %s".formatted(volume.name(), option, value),
+            "to turn it off, run: gluster volume reset %s %s".formatted(volume.name(), option));
+      }
+    }
   }
 
   /** A new mount would restart the containers that use the directory underneath it. */
@@ -203,7 +200,7 @@ record AdoptionCheck(HandBuiltCluster cluster, ClusterSpec spec) {
               .formatted(desired.name(), desired.mount(), node),
           "mount the same volume there on all nodes; its name can contain only lower-case letters, digits, - and _");
     }
-    if (exists && (mount == null || mount.health() != MountStatus.Health.RESPONSIVE)) {
+    if (exists && (mount == null || !mount.isResponsive())) {
       throw refuse(
           "volume %s is not mounted at %s on %s, or does not respond"
               .formatted(desired.name(), desired.mount(), node),

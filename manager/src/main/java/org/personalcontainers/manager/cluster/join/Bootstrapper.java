@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.personalcontainers.core.api.BootstrapMessages;
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.JoinKeyList.CreateRequest;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.health.DiagnosticResult;
@@ -49,9 +49,8 @@ import org.personalcontainers.transport.join.Nonce;
  */
 public final class Bootstrapper {
   /** The lifetime of the join key used for bootstrap starts at bootstrap. */
-  private static final JoinKeyList.CreateRequest DEFAULT_KEY_OPTIONS =
-      new JoinKeyList.CreateRequest(
-          Optional.of(Duration.ofHours(24).toSeconds()), Optional.empty());
+  private static final CreateRequest DEFAULT_KEY_OPTIONS =
+      new CreateRequest(Optional.of(Duration.ofHours(24).toSeconds()), Optional.empty());
 
   private static final String MANAGER_LANE = "manager";
 
@@ -150,8 +149,7 @@ public final class Bootstrapper {
     try {
       BootstrapProposal draft = draft(yaml, adopt);
       String fullYaml = yaml.isPresent() ? draft.yaml() : ClusterYaml.print(draft.spec());
-      ClusterState blank =
-          ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
+      var blank = ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
       ClusterState first = deployStacks.apply(blank, draft.observations()).state();
       return new DryRunResult.Ready(
           fullYaml,
@@ -190,8 +188,7 @@ public final class Bootstrapper {
     List<FileProblem> unknown =
         UnknownSettingCheck.find(draft.yaml(), draft.spec().stacks().values());
     if (unknown.isEmpty()) {
-      ClusterState blank =
-          ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
+      var blank = ClusterState.initial(draft.spec(), draft.ledger(new ClusterId("dry-run")));
       return BlockStoreEditor.isMissing(deployStacks.apply(blank, draft.observations()).state())
           ? BootstrapProposal.of(agent, Optional.of(BlockStoreEditor.enable(draft.yaml())), adopt)
           : draft;
@@ -202,7 +199,7 @@ public final class Bootstrapper {
         unknown.stream().map(FileProblem::withRemedyLine).toList());
   }
 
-  private Result create(BootstrapProposal draft, JoinKeyList.CreateRequest keyOptions)
+  private Result create(BootstrapProposal draft, CreateRequest keyOptions)
       throws InterruptedException {
     BootstrapClaim claim =
         new BootstrapClaim(
@@ -278,7 +275,7 @@ public final class Bootstrapper {
   }
 
   private List<DocumentWrite> writes(
-      BootstrapProposal draft, BootstrapClaim claim, JoinKeyList.CreateRequest keyOptions) {
+      BootstrapProposal draft, BootstrapClaim claim, CreateRequest keyOptions) {
     byte[] id = new byte[8];
     random.nextBytes(id);
     ClusterId cluster = new ClusterId(draft.spec().cluster() + "-" + HexFormat.of().formatHex(id));

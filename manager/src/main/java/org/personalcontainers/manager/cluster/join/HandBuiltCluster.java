@@ -79,7 +79,7 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
       NodeStatus status = status(candidate);
       if (!(known(status, "Docker", status.swarm()) instanceof SwarmMembership.Member member)
           || !member.id().equals(node.id())
-          || node.state() != SwarmNode.State.READY) {
+          || !node.isReady()) {
         throw missing(node, "is not ready");
       }
       members.put(
@@ -190,10 +190,9 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
     List<LedgerEntry> entries =
         new ArrayList<>(
             List.of(new LedgerEntry.SwarmPending(self), new LedgerEntry.SwarmCreated(swarm.id())));
-    peers()
-        .forEach(
-            member ->
-                entries.add(new LedgerEntry.PeerCreated(member.node().hostname(), member.peer())));
+    for (var member : peers()) {
+      entries.add(new LedgerEntry.PeerCreated(member.node().hostname(), member.peer()));
+    }
     for (NetworkName name : spec.networks().keySet()) {
       if (swarm.networks().get(name) instanceof SwarmNetwork.Macvlan network) {
         configurations(network)

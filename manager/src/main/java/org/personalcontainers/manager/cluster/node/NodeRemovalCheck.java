@@ -114,18 +114,15 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
     PlanningInput input = context.lastPass().input();
     if (input.status(node).isPresent() || isUp(input)) {
       throw ApiException.conflict(
-          "cannot remove node "
-              + node
-              + ": it is running and has a brick of volume \""
-              + volume
-              + "\"",
+          "cannot remove node %s: it is running and has a brick of volume \"%s\""
+              .formatted(node, volume),
           "to move its bricks to another node and remove it, run: "
               + NodeRemoval.replaceCommand(node));
     }
   }
 
   private boolean isUp(PlanningInput input) {
-    return member(input).filter(swarmNode -> swarmNode.state() != SwarmNode.State.DOWN).isPresent();
+    return member(input).filter(swarmNode -> !swarmNode.isDown()).isPresent();
   }
 
   /** Lists the data that exists only on this node, so that the user sees it before confirming. */

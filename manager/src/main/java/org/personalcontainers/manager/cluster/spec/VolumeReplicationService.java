@@ -65,7 +65,7 @@ public record VolumeReplicationService(ApiContext context) {
             .sorted()
             .toList();
     List<String> named = new StackData(state, StackRepository.of(context)).convertibleVolumes();
-    boolean dryRun = ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN;
+    boolean dryRun = request.isDryRun();
     Optional<Directory> source = chooseSource(directories, from);
     if (source.isEmpty()) {
       if (dryRun) {
@@ -207,12 +207,8 @@ public record VolumeReplicationService(ApiContext context) {
         throw ApiException.conflict(
             "not enough space for a copy of volume \"%s\" in %s on %s: %s; nothing was changed"
                 .formatted(volume.name(), volume.bricks(), node, shortage.get()),
-            "free some space on "
-                + node
-                + ", or delete files from "
-                + volume.mount()
-                + " on "
-                + source.node());
+            "free some space on %s, or delete files from %s on %s"
+                .formatted(node, volume.mount(), source.node()));
       }
     }
   }

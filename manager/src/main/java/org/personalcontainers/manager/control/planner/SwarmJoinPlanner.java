@@ -12,6 +12,7 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
+import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.Fact;
@@ -23,6 +24,7 @@ import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.SwarmStep.RemoveMember;
 import org.personalcontainers.core.step.WriteLedger;
 
 /**
@@ -76,8 +78,7 @@ final class SwarmJoinPlanner {
   }
 
   private void planWithView(SwarmView view) {
-    SwarmManagerPlanner managerPlanner =
-        new SwarmManagerPlanner(input, view, outsideNames(), builder);
+    var managerPlanner = new SwarmManagerPlanner(input, view, outsideNames(), builder);
     SwarmManagerPlanner.Changes changes = managerPlanner.plan();
     Optional<NodeName> via = ExecutingManagerSelector.select(input, view, changes.leaving());
     for (NodeSpec node : outside) {
@@ -111,7 +112,7 @@ final class SwarmJoinPlanner {
       case Fact.Known<SwarmMembership>(SwarmMembership.ClockSkew clockSkew) ->
           builder.add(SUBJECT, new SwarmStep.RestartDocker(node.name()));
       case Fact.Known<SwarmMembership>(SwarmMembership.RolledBack rolledBack) ->
-          builder.addWaiting(SUBJECT, node.name(), new Reason.Prerequisite(AWAITING_DEMOTION));
+          builder.waitFor(SUBJECT, node.name(), AWAITING_DEMOTION);
     }
   }
 
@@ -169,8 +170,7 @@ final class SwarmJoinPlanner {
     Optional<SwarmNodeId> manager = input.member(clusterView.via()).map(SwarmNode::id);
     return manager.isPresent()
         && input
-            .status(node.name())
-            .flatMap(status -> status.cluster().ifKnown())
+            .known(node.name(), NodeStatus::cluster)
             .filter(
                 reported ->
                     reported.node(manager.get()).isEmpty()
@@ -212,7 +212,7 @@ final class SwarmJoinPlanner {
   }
 
   private boolean isLeaderless(NodeName node) {
-    return input.status(node).flatMap(reported -> reported.cluster().ifKnown()).isEmpty()
+    return input.known(node, NodeStatus::cluster).isEmpty()
         && membership(node)
             .filter(
                 reported ->
@@ -222,23 +222,21 @@ final class SwarmJoinPlanner {
   }
 
   private Optional<SwarmMembership> membership(NodeName node) {
-    return input.status(node).flatMap(status -> status.swarm().ifKnown());
+    return input.known(node, NodeStatus::swarm);
   }
 
   private static boolean isDown(SwarmNode member) {
-    return member.state() == SwarmNode.State.DOWN;
+    return member.isDown();
   }
 
   private void join(Optional<NodeName> manager, NodeSpec node, SwarmRole role) {
-    Optional<NodeSpec> via =
-        manager.flatMap(name -> Optional.ofNullable(input.spec().nodes().get(name)));
+    Optional<NodeSpec> via = manager.flatMap(name -> input.spec().node(name));
     if (via.isEmpty()) {
-      builder.addWaiting(
+      builder.waitFor(
           SUBJECT,
           node.name(),
-          new Reason.Prerequisite(
-              "a swarm manager that is listed in cluster.yml, so that this node can join the"
-                  + " swarm"));
+          "a swarm manager that is listed in cluster.yml, so that this node can join the"
+              + " swarm");
       return;
     }
     builder.add(
@@ -251,14 +249,11 @@ final class SwarmJoinPlanner {
   private void removeSuperseded(SwarmView view) {
     for (SwarmNode member : view.cluster().nodes().values()) {
       boolean stale =
-          member.state() == SwarmNode.State.DOWN
-              && member.role() == SwarmRole.WORKER
-              && isSuperseded(input, member);
+          member.isDown() && member.role() == SwarmRole.WORKER && isSuperseded(input, member);
       if (stale) {
         builder.add(
             SUBJECT,
-            new SwarmStep.RemoveMember(
-                view.via(), member.id(), member.hostname(), member.version()));
+            new RemoveMember(view.via(), member.id(), member.hostname(), member.version()));
       }
     }
   }
@@ -284,8 +279,7 @@ final class SwarmJoinPlanner {
 
   private static boolean hasOtherIdentity(PlanningInput input, NodeName node, SwarmNodeId id) {
     return input
-        .status(node)
-        .flatMap(status -> status.swarm().ifKnown())
+        .known(node, NodeStatus::swarm)
         .filter(membership -> hasOtherIdentity(membership, id))
         .isPresent();
   }
@@ -319,6 +313,43 @@ final class SwarmJoinPlanner {
                 ? new Reason.Prerequisite(AWAITING_HOSTNAME)
                 : new Reason.Unmanaged());
       }
+    }
+  }
+
+  /**
+   * Drains and then removes the swarm member of a node that the operator removed from the cluster.
+   * The remaining managers execute all steps, because the machine can be dead or reused. An
+   * instance is used for one pass.
+   */
+  private record SwarmNodeRemovalPlanner(PlanningInput input, SwarmView view, PlanBuilder builder) {
+    void plan(SwarmNode member) {
+      PlanSubject subject = PlanSubject.Kind.SWARM_MEMBER.named(member.hostname());
+      if (member.role() == SwarmRole.MANAGER) {
+        builder.addWaiting(subject, demotion(member));
+      } else if (!member.isDown() && member.availability() != Availability.DRAIN) {
+        builder.add(subject, drain(member));
+      } else {
+        builder.add(
+            subject,
+            new RemoveMember(view.via(), member.id(), member.hostname(), member.version()));
+      }
+    }
+
+    /**
+     * {@link SwarmManagerPlanner} plans the demotion, together with the promotion of a replacement.
+     */
+    private Reason demotion(SwarmNode manager) {
+      return switch (NodeOutageSafetyCheck.checkDemotion(input, manager)) {
+        case NodeOutageSafetyCheck.Result.Safe safe ->
+            new Reason.Prerequisite("the node to be demoted");
+        case NodeOutageSafetyCheck.Result.Unsafe(List<String> reasons) ->
+            new Reason.Unsafe(reasons);
+      };
+    }
+
+    private SwarmStep drain(SwarmNode member) {
+      return new SwarmStep.SetAvailability(
+          view.via(), member.id(), member.hostname(), Availability.DRAIN, member.version());
     }
   }
 }

@@ -14,12 +14,14 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepLock;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.SwarmStep.DemoteNode;
 
 /**
  * Promotes and demotes nodes until the swarm managers match the spec. Avoids an even number of
@@ -56,9 +58,7 @@ final class SwarmManagerPlanner {
   private boolean hasRunningDemotion(SwarmNode manager) {
     return RunningSteps.all(input)
         .anyMatch(
-            step ->
-                step instanceof SwarmStep.DemoteNode demote
-                    && demote.member().equals(manager.id()));
+            step -> step instanceof DemoteNode demote && demote.member().equals(manager.id()));
   }
 
   private List<NodeName> unlisted() {
@@ -108,8 +108,7 @@ final class SwarmManagerPlanner {
 
   /** The swarm already lists the node as a manager; the node's own status is slightly older. */
   private boolean hasJoined(NodeName node) {
-    return currentManagers.stream()
-        .anyMatch(m -> m.hostname().equals(node) && m.state() != SwarmNode.State.DOWN);
+    return currentManagers.stream().anyMatch(m -> m.hostname().equals(node) && !m.isDown());
   }
 
   private static boolean holdsDockerLock(Step running) {
@@ -192,15 +191,14 @@ final class SwarmManagerPlanner {
                     instanceof NodeOutageSafetyCheck.Result.Safe)
         .min(
             Comparator.<SwarmNode, Boolean>comparing(manager -> !isRemovedOrSuperseded(manager))
-                .thenComparing(manager -> manager.state() != SwarmNode.State.DOWN));
+                .thenComparing(manager -> !manager.isDown()));
   }
 
   /**
    * After a forced new swarm, a lost manager cannot be demoted, and is a worker once it is down.
    */
   private boolean shouldDemote(SwarmNode manager) {
-    if (input.ledger().lostNodes().contains(manager.hostname())
-        && manager.state() != SwarmNode.State.DOWN) {
+    if (input.ledger().lostNodes().contains(manager.hostname()) && !manager.isDown()) {
       return false;
     }
     return isRolledBack(manager)
@@ -215,8 +213,7 @@ final class SwarmManagerPlanner {
    */
   private boolean isRolledBack(SwarmNode manager) {
     return input
-        .status(manager.hostname())
-        .flatMap(status -> status.swarm().ifKnown())
+        .known(manager.hostname(), NodeStatus::swarm)
         .filter(
             membership ->
                 membership instanceof SwarmMembership.RolledBack(var id, _)
@@ -233,8 +230,7 @@ final class SwarmManagerPlanner {
 
   private boolean isRemovedOrSuperseded(SwarmNode manager) {
     return input.isRemoved(manager.hostname())
-        || (manager.state() == SwarmNode.State.DOWN
-            && SwarmJoinPlanner.isSuperseded(input, manager));
+        || (manager.isDown() && SwarmJoinPlanner.isSuperseded(input, manager));
   }
 
   /** A removed node is never kept just to keep the number of managers odd. */
@@ -288,8 +284,7 @@ final class SwarmManagerPlanner {
 
   private void demote(SwarmNode manager, Optional<NodeName> leaving) {
     NodeName via = ExecutingManagerSelector.select(input, view, leaving).orElse(view.via());
-    SwarmStep step =
-        new SwarmStep.DemoteNode(via, manager.id(), manager.hostname(), manager.version());
+    SwarmStep step = new DemoteNode(via, manager.id(), manager.hostname(), manager.version());
     builder.addGuarded(SUBJECT, step, NodeOutageSafetyCheck.checkDemotion(input, manager));
   }
 
@@ -337,10 +332,8 @@ final class SwarmManagerPlanner {
 
   private void reportEven(int managers) {
     if (managers % 2 == 0 && desiredManagers.stream().noneMatch(this::isBeingDemoted)) {
-      builder.addWaiting(
-          SUBJECT,
-          new Reason.Prerequisite(
-              "one more node to become a manager, so that the number of managers is odd"));
+      builder.waitFor(
+          SUBJECT, "one more node to become a manager, so that the number of managers is odd");
     }
   }
 }

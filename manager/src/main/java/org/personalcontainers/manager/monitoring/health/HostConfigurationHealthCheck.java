@@ -27,11 +27,9 @@ final class HostConfigurationHealthCheck implements HealthCheck {
   public void check(HealthInput input, FindingCollector findings) {
     ClusterSpec spec = input.cluster().spec();
     SortedMap<NodeName, MachineStatus> machines = new TreeMap<>();
-    input
-        .cluster()
-        .statuses()
-        .forEach(
-            (node, status) -> status.machine().ifKnown().ifPresent(it -> machines.put(node, it)));
+    var statuses = input.cluster().statuses();
+    statuses.forEach(
+        (node, status) -> status.machine().ifKnown().ifPresent(it -> machines.put(node, it)));
     machines.forEach(
         (node, machine) ->
             machine
@@ -78,7 +76,7 @@ final class HostConfigurationHealthCheck implements HealthCheck {
       String remedy) {
     if (!nodes.isEmpty()) {
       String text = message.replace("%s", NameListFormatter.format(nodes));
-      findings.add(code, Severity.INFO, EventSubject.CLUSTER, text, remedy);
+      findings.info(code, EventSubject.CLUSTER, text, remedy);
     }
   }
 

@@ -15,15 +15,13 @@ final class ManagerHealthCheck implements HealthCheck {
 
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    input
-        .problems()
-        .managers()
-        .forEach(
-            (node, problem) -> {
-              if (!findings.explainsOutageOf(node)) {
-                reportUnreachable(node, problem, input, findings);
-              }
-            });
+    for (var entry : input.problems().managers().entrySet()) {
+      var node = entry.getKey();
+      var problem = entry.getValue();
+      if (!findings.explainsOutageOf(node)) {
+        reportUnreachable(node, problem, input, findings);
+      }
+    }
     for (ClusterStatus.Manager manager : input.status().managers()) {
       if (isLogDamaged(manager.node(), input)) {
         reportDamagedLog(manager.node(), input, findings);
@@ -79,9 +77,8 @@ final class ManagerHealthCheck implements HealthCheck {
             ? ""
             : "To restore lost changes from the export, first run on %s: pcctl cluster recover. "
                 .formatted(node);
-    findings.add(
+    findings.warning(
         FindingCode.RAFT_LOG_DAMAGED,
-        Severity.WARNING,
         EventSubject.node(node),
         "The manager on %s found damage in its Raft log, so its disk may be failing. %s The damaged file and the last exported state are kept in %s."
             .formatted(node, recovery, DAMAGED),

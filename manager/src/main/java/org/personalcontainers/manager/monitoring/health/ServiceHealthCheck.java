@@ -27,8 +27,7 @@ final class ServiceHealthCheck implements HealthCheck {
     if (findings.has(FindingCode.QUORUM_LOST)) {
       return;
     }
-    Optional<SortedMap<StackName, StackStatus>> stacks =
-        input.cluster().swarm().flatMap(view -> view.cluster().stacks().ifKnown());
+    Optional<SortedMap<StackName, StackStatus>> stacks = input.cluster().observedStacks();
     if (stacks.isEmpty()) {
       keepOpenFindings(input, findings);
       return;
@@ -73,22 +72,18 @@ final class ServiceHealthCheck implements HealthCheck {
                 found -> found instanceof DesiredStack.Running run ? run.gate() : Optional.empty())
             .filter(gate -> gate.status() == HealthGate.Status.PENDING)
             .isPresent();
-    status
-        .services()
-        .forEach(
-            (name, service) -> {
-              String logs =
-                  status.isManaged()
-                      ? "pcctl stack logs " + stack + " " + name
-                      : "docker service logs " + stack + "_" + name;
-              String tasks =
-                  status.isManaged()
-                      ? "pcctl stack ps " + stack
-                      : "docker stack ps --no-trunc " + stack;
-              new ServiceEvaluation(
-                      input, findings, stack, stack + "_" + name, service, logs, tasks)
-                  .run(isDeploying);
-            });
+    for (var entry : status.services().entrySet()) {
+      var name = entry.getKey();
+      var service = entry.getValue();
+      String logs =
+          status.isManaged()
+              ? "pcctl stack logs " + stack + " " + name
+              : "docker service logs " + stack + "_" + name;
+      String tasks =
+          status.isManaged() ? "pcctl stack ps " + stack : "docker stack ps --no-trunc " + stack;
+      new ServiceEvaluation(input, findings, stack, stack + "_" + name, service, logs, tasks)
+          .run(isDeploying);
+    }
   }
 
   private record ServiceEvaluation(
@@ -147,10 +142,8 @@ final class ServiceHealthCheck implements HealthCheck {
           return true;
         }
       }
-      List<NodeName> down =
-          input.cluster().spec().nodes().keySet().stream()
-              .filter(findings::explainsOutageOf)
-              .toList();
+      var nodes = input.cluster().spec().nodes();
+      List<NodeName> down = nodes.keySet().stream().filter(findings::explainsOutageOf).toList();
       if (down.isEmpty()
           || input.open().stream().anyMatch(open -> open.subject().equals(subject()))) {
         return false;
@@ -226,9 +219,8 @@ final class ServiceHealthCheck implements HealthCheck {
                               localData(node)))
               .or(() -> service.error().map(error -> " Last error: " + error.message() + "."))
               .orElse("");
-      findings.add(
+      findings.warning(
           code,
-          Severity.WARNING,
           subject(),
           "Service %s %s.%s".formatted(name, problem, details),
           remedy,

@@ -15,6 +15,7 @@ import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.NodeStatus;
 
 /**
  * Combines what all nodes report about one volume.
@@ -97,8 +98,7 @@ record VolumeState(
   private boolean isDirectoryLost(BrickLocation brick) {
     return input
         .cluster()
-        .status(brick.node())
-        .flatMap(status -> status.bricks().ifKnown())
+        .known(brick.node(), NodeStatus::bricks)
         .filter(
             roots ->
                 Stream.ofNullable(roots.get(name()))
@@ -138,9 +138,7 @@ record VolumeState(
 
   /** Returns the backlog, unless Gluster counts no files. The bricks' indexes can be outdated. */
   int pendingFiles() {
-    return views.stream().allMatch(view -> view.pendingHeals().equals(Fact.known(0)))
-        ? 0
-        : backlog();
+    return views.stream().allMatch(GlusterVolume::isHealed) ? 0 : backlog();
   }
 
   /** Lists paths within the volume. Containers choose them, so they can contain any character. */

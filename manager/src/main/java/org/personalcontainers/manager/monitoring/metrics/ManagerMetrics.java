@@ -29,6 +29,7 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
+import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.state.ClusterAccess;
@@ -285,14 +286,9 @@ public final class ManagerMetrics implements RequestHandler {
   private static List<Row<?>> pendingHealRows(PlanningInput input) {
     List<Row<?>> rows = new ArrayList<>();
     if (input.spec().storage().driver() == StorageSpec.Driver.GLUSTER) {
-      input
-          .spec()
-          .storage()
-          .volumes()
-          .keySet()
-          .forEach(
-              volume ->
-                  rows.add(Row.of(Tags.of("volume", volume.value()), pendingHeals(input, volume))));
+      for (var volume : input.spec().storage().volumes().keySet()) {
+        rows.add(Row.of(Tags.of("volume", volume.value()), pendingHeals(input, volume)));
+      }
     }
     return rows;
   }
@@ -300,30 +296,21 @@ public final class ManagerMetrics implements RequestHandler {
   private static List<Row<?>> brickRows(PlanningInput input) {
     List<Row<?>> rows = new ArrayList<>();
     for (VolumeName name : input.spec().storage().volumes().keySet()) {
-      input
-          .volume(name)
-          .ifPresent(
-              volume -> {
-                for (Brick.State state : Brick.State.values()) {
-                  long count =
-                      volume.bricks().stream().filter(brick -> brick.state() == state).count();
-                  rows.add(
-                      Row.of(
-                          Tags.of(
-                              "volume",
-                              name.value(),
-                              "state",
-                              state.name().toLowerCase(Locale.ROOT)),
-                          count));
-                }
-              });
+      Optional<List<Brick>> bricks = input.volume(name).map(GlusterVolume::bricks);
+      if (bricks.isPresent()) {
+        for (Brick.State state : Brick.State.values()) {
+          long count = bricks.get().stream().filter(brick -> brick.state() == state).count();
+          String label = state.name().toLowerCase(Locale.ROOT);
+          rows.add(Row.of(Tags.of("volume", name.value(), "state", label), count));
+        }
+      }
     }
     return rows;
   }
 
   private static List<Row<?>> taskRows(PlanningInput input) {
     List<Row<?>> rows = new ArrayList<>();
-    var stacks = input.swarm().flatMap(swarm -> swarm.cluster().stacks().ifKnown());
+    var stacks = input.observedStacks();
     for (var stack : stacks.orElseGet(TreeMap::new).entrySet()) {
       for (var service : stack.getValue().services().entrySet()) {
         Tags tags = Tags.of("service", stack.getKey() + "_" + service.getKey());

@@ -1,10 +1,10 @@
 package org.personalcontainers.manager.monitoring.status;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.ClusterStatus.CacheInfo;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.health.HealthReport;
@@ -47,9 +47,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
             new ManagerView(cluster, self).all(),
             snapshot
                 .cached()
-                .map(
-                    cached ->
-                        new ClusterStatus.CacheInfo(cached.source(), cached.age().toSeconds())),
+                .map(cached -> new CacheInfo(cached.source(), cached.age().toSeconds())),
             nodes,
             List.of(),
             next,
@@ -122,7 +120,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
 
   private static ClusterStatus with(
       String hash,
-      Optional<ClusterStatus.CacheInfo> cached,
+      Optional<CacheInfo> cached,
       List<ClusterStatus.Node> nodes,
       ClusterStatus status) {
     return new ClusterStatus(
@@ -147,7 +145,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
   private static String withoutVolatileFields(ClusterStatus status) {
     return with(
             "",
-            status.cached().map(cached -> new ClusterStatus.CacheInfo(cached.by(), 0)),
+            status.cached().map(cached -> new CacheInfo(cached.by(), 0)),
             status.nodes().stream().map(StatusView::withoutVolatileFields).toList(),
             status)
         .toString();
@@ -164,6 +162,6 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
   }
 
   private static String hash(String text) {
-    return ContentHash.of(text.getBytes(StandardCharsets.UTF_8)).value().substring(0, 16);
+    return ContentHash.of(text).value().substring(0, 16);
   }
 }

@@ -127,7 +127,7 @@ public record BackupService(ApiContext context) {
                 ? old.orElseThrow().environment()
                 : given.environment(),
             old.map(RepositoryAccess::host).orElse(context.state().ledger().cluster().value()));
-    if (ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN) {
+    if (request.isDryRun()) {
       check(access);
       return new BackupMessages.Credentials(access.repository(), Optional.empty(), new TreeMap<>());
     }
@@ -214,13 +214,11 @@ public record BackupService(ApiContext context) {
   /** Each node backs up its own volumes, so all must reach the same repository. */
   void requireOnAllNodes(RepositoryAccess access, Predicate<RepositoryQuery.Found> isUsable) {
     PlanningInput input = context.lastPass().input();
+    var query = new RepositoryQuery(access);
     var found =
         context
             .agents()
-            .sendToAll(
-                input,
-                AgentEndpoints.CHECK_REPOSITORY.call(new RepositoryQuery(access)),
-                AgentConnector.TIMEOUT);
+            .sendToAll(input, AgentEndpoints.CHECK_REPOSITORY.call(query), AgentConnector.TIMEOUT);
     for (NodeName node : input.statuses().keySet()) {
       RepositoryQuery.Found here =
           found.computeIfAbsent(node, _ -> new RepositoryClient(context, access, node).check());
@@ -354,7 +352,7 @@ public record BackupService(ApiContext context) {
           result.set(next.ledger());
           return new Proposal.Accepted(next);
         };
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       context.change(change);
     } else {
       change.apply(context.state());

@@ -86,14 +86,12 @@ public record ClusterRestorer(ApiContext context) {
     ClusterSpec spec =
         SpecUpdater.parseSpec(ClusterYaml.print(merged.toBuilder().backup(paused).build()));
     List<BackupList.Item> backups = backups(all, own, manifest, warnings);
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       addDocuments(manifest.export().documents());
-      configure(
-          request,
+      var access =
           new RepositoryAccess(
-              unnamed.repository(), unnamed.password(), unnamed.environment(), own.cluster()),
-          current,
-          spec);
+              unnamed.repository(), unnamed.password(), unnamed.environment(), own.cluster());
+      configure(request, access, current, spec);
     }
     List<BackupAction> actions =
         backups.stream().map(backup -> action(backup, manifest.export())).toList();

@@ -18,16 +18,21 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.PrivateKeyPem;
 import org.personalcontainers.core.cert.TlsCertificate;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.events.EventSink;
+import org.personalcontainers.manager.workload.certificates.CertificatePlanner.Action.PlaceOrder;
 import org.personalcontainers.manager.workload.certificates.ChallengeSelector.Selection;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.identity.EcKeys;
@@ -93,7 +98,7 @@ final class CertificatePass {
         CertificatePlanner.plan(clock.instant(), required, current)) {
       baseline = current;
       switch (action) {
-        case CertificatePlanner.Action.PlaceOrder place -> placeIfPossible(place);
+        case PlaceOrder place -> placeIfPossible(place);
         case CertificatePlanner.Action.FinalizeOrder finalizeAction ->
             finalizeIfPossible(finalizeAction);
         case CertificatePlanner.Action.OverLimit(CertificateDomain name, AcmeOrderRecord order) ->
@@ -174,8 +179,7 @@ final class CertificatePass {
     return new PrivateKeyPem(EcKeys.pem(EcKeys.generate().getPrivate()));
   }
 
-  private void placeIfPossible(CertificatePlanner.Action.PlaceOrder action)
-      throws InterruptedException {
+  private void placeIfPossible(PlaceOrder action) throws InterruptedException {
     switch (selectChallenge(action.name())) {
       case Selection.Http01 _ -> place(action, Challenge.HTTP);
       case Selection.Dns01 _ -> place(action, Challenge.DNS);
@@ -193,8 +197,7 @@ final class CertificatePass {
                 .contains(name));
   }
 
-  private void place(CertificatePlanner.Action.PlaceOrder action, Challenge challenge)
-      throws InterruptedException {
+  private void place(PlaceOrder action, Challenge challenge) throws InterruptedException {
     AcmeRequest.Account account = account();
     write(action.name(), action.order());
     baseline = repository();
@@ -286,8 +289,7 @@ final class CertificatePass {
    */
   private void finalizeWhenNodesAreReady(CertificatePlanner.Action.FinalizeOrder action)
       throws InterruptedException {
-    ReachableIngressNodes responders =
-        ReachableIngressNodes.of(input, repository().bundle().content());
+    var responders = ReachableIngressNodes.of(input, repository().bundle().content());
     boolean timedOut =
         waitTimer.hasTimedOut(action.placement().order(), responders.outdated(), clock.instant());
     if (!responders.areReady() && !timedOut) {
@@ -342,12 +344,9 @@ final class CertificatePass {
   private void store(
       CertificateDomain name, AcmeOrderRecord.Placement placement, AcmeResponse.Issued issued)
       throws InterruptedException {
+    var certificate = new TlsCertificate(issued.chain(), placement.key());
     CertificateRecord record =
-        new CertificateRecord(
-            new TlsCertificate(issued.chain(), placement.key()),
-            issued.issuer(),
-            issued.from(),
-            issued.until());
+        new CertificateRecord(certificate, issued.issuer(), issued.from(), issued.until());
     Optional<CertificateRecord> old = Optional.ofNullable(repository().certificates().get(name));
     if (old.filter(existing -> !record.canReplace(existing, clock.instant())).isPresent()) {
       handleStagingSuccess(name);
@@ -360,10 +359,8 @@ final class CertificatePass {
     recordEvent(
         EventType.CERTIFICATE_ISSUED,
         name,
-        "certificate for "
-            + name
-            + " issued, valid until "
-            + issued.until().truncatedTo(ChronoUnit.SECONDS));
+        "certificate for %s issued, valid until %s"
+            .formatted(name, issued.until().truncatedTo(ChronoUnit.SECONDS)));
   }
 
   /** Keeps the order, to be placed again later, because a trusted certificate is still needed. */
@@ -377,5 +374,54 @@ final class CertificatePass {
         EventType.CERTIFICATE_TESTED,
         name,
         "certificate for " + name + " not replaced: " + STAGING_SUCCEEDED);
+  }
+
+  /**
+   * The reachable ingress nodes, which can receive HTTP-01 challenge requests.
+   *
+   * @param ready the addresses of the nodes that have the challenge response
+   * @param outdated the nodes that do not have it
+   */
+  private record ReachableIngressNodes(List<IpAddress> ready, List<NodeName> outdated) {
+    ReachableIngressNodes {
+      ready = List.copyOf(ready);
+      outdated = List.copyOf(outdated);
+    }
+
+    static ReachableIngressNodes of(PlanningInput input, ContentHash bundleHash) {
+      List<IpAddress> ready = new ArrayList<>();
+      List<NodeName> outdated = new ArrayList<>();
+      for (NodeSpec node : input.spec().nodes().values()) {
+        Optional<NodeStatus> observed = input.status(node.name());
+        if (input.spec().ingress().isIngressNode(node.name()) && observed.isPresent()) {
+          if (hasBundle(observed.get(), bundleHash)) {
+            ready.add(node.address());
+          } else {
+            outdated.add(node.name());
+          }
+        }
+      }
+      return new ReachableIngressNodes(ready, outdated);
+    }
+
+    private static boolean hasBundle(NodeStatus node, ContentHash bundleHash) {
+      return node.host()
+          .ifKnown()
+          .flatMap(HostStatus::certificates)
+          .equals(Optional.of(bundleHash));
+    }
+
+    boolean areReady() {
+      return outdated.isEmpty() && !ready.isEmpty();
+    }
+
+    /** Returns the reason why no node can respond to the challenge. */
+    String unavailableReason() {
+      return outdated.isEmpty()
+          ? "no ingress node is reachable"
+          : "the challenge response could not be installed on "
+              + outdated.stream().map(NodeName::toString).collect(Collectors.joining(", "))
+              + ", and no other ingress node is reachable";
+    }
   }
 }

@@ -38,6 +38,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.status.MachineStatus;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.Attribution;
 import org.personalcontainers.manager.control.request.NameListFormatter;
@@ -197,13 +198,7 @@ public record DeployRequestParser(
       Function<MachineStatus, Optional<Boolean>> feature, Optional<Boolean> value) {
     PlanningInput input = placement.input();
     return input.spec().nodes().keySet().stream()
-        .filter(
-            node ->
-                input
-                    .status(node)
-                    .flatMap(status -> status.machine().ifKnown())
-                    .flatMap(feature)
-                    .equals(value))
+        .filter(node -> input.known(node, NodeStatus::machine).flatMap(feature).equals(value))
         .toList();
   }
 
@@ -280,11 +275,8 @@ public record DeployRequestParser(
         .filter(variable -> !request.text().contains(variable.value()))
         .map(
             unused ->
-                "cluster.yml sets "
-                    + unused
-                    + " for stack "
-                    + name
-                    + ", but the stack does not use it")
+                "cluster.yml sets %s for stack %s, but the stack does not use it"
+                    .formatted(unused, name))
         .forEach(warnings::add);
     return warnings;
   }
@@ -321,10 +313,8 @@ public record DeployRequestParser(
     return switch (ComposeYaml.render(file, name, files, repository.secrets())) {
       case RenderResult.MissingFiles(List<LocalFilePath> paths) ->
           throw ApiException.badRequest(
-              "files referenced by "
-                  + request.file()
-                  + " are missing from the request: "
-                  + NameListFormatter.format(paths),
+              "files referenced by %s are missing from the request: %s"
+                  .formatted(request.file(), NameListFormatter.format(paths)),
               "check that pcctl and the manager have the same version");
       case RenderResult.Invalid(List<FileProblem> inEnvFiles) ->
           throw ApiException.invalidStack(

@@ -70,8 +70,7 @@ public record VolumeRelocation(
           put.name(), new StoredDocument(put.name(), put.expectedRevision(), put.content()));
     }
     StackRepository repository = new StackRepository(recorded);
-    VolumePlacement placement =
-        VolumePlacement.fromRecords(input, repository, Collections.emptySortedMap());
+    var placement = VolumePlacement.fromRecords(input, repository, Collections.emptySortedMap());
     var parser =
         new DeployRequestParser(
             repository, name, current.specSettings(), Optional.of(current), placement);
@@ -103,10 +102,7 @@ public record VolumeRelocation(
   }
 
   private Optional<StackStatus> observed(StackName stack) {
-    return input
-        .swarm()
-        .flatMap(view -> view.cluster().stacks().ifKnown())
-        .map(all -> all.get(stack));
+    return input.observedStack(stack);
   }
 
   private void check(StackRevision current, String volume, VolumeLocation location) {

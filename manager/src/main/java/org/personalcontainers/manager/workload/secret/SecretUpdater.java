@@ -1,12 +1,20 @@
 package org.personalcontainers.manager.workload.secret;
 
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.SetSecretRequest;
 import org.personalcontainers.core.api.SetSecretResult;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
@@ -21,7 +29,10 @@ import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
+import org.personalcontainers.manager.store.secret.SecretRepository.StoredSecret;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
 import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /**
@@ -48,7 +59,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
       SetSecretRequest request, Precondition precondition, RequestContext apiRequest)
       throws InterruptedException {
     context.lastPass();
-    Optional<SecretRepository.StoredSecret> stored = repository().find(name);
+    Optional<StoredSecret> stored = repository().find(name);
     checkPrecondition(stored, precondition);
     authorizeSet(precondition, apiRequest);
     SecretRecord record = newRecord(validate(request), stored, apiRequest);
@@ -57,13 +68,12 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
     checkQuota(stored, record);
     SecretRollout preview = SecretRollout.of(context, context.state(), name, record);
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.DRY_RUN) {
+    if (apiRequest.isDryRun()) {
       return preview.toResponse(Outcome.DRY_RUN);
     }
-    preview
-        .redeployed()
-        .keySet()
-        .forEach(stack -> new StackStateLookup(context, stack).checkObserved());
+    for (var stack : preview.redeployed().keySet()) {
+      new StackStateLookup(context, stack).checkObserved();
+    }
     SetSecretChange change = new SetSecretChange(stored, record, preview);
     context.changeReadingStore(
         state -> {
@@ -79,14 +89,12 @@ public record SecretUpdater(ApiContext context, SecretName name) {
    * stacks known.
    */
   private final class SetSecretChange implements StateChangeRequest {
-    private final Optional<SecretRepository.StoredSecret> stored;
+    private final Optional<StoredSecret> stored;
     private final SecretRecord record;
     private volatile SecretRollout rollout;
 
     private SetSecretChange(
-        Optional<SecretRepository.StoredSecret> stored,
-        SecretRecord record,
-        SecretRollout preview) {
+        Optional<StoredSecret> stored, SecretRecord record, SecretRollout preview) {
       this.stored = stored;
       this.record = record;
       this.rollout = preview;
@@ -96,8 +104,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     public Proposal apply(ClusterState state) {
       checkQuota(stored, record);
       rollout = SecretRollout.of(context, state, name, record);
-      long revision =
-          stored.map(SecretRepository.StoredSecret::revision).orElse(DocumentWrite.ABSENT);
+      long revision = stored.map(StoredSecret::revision).orElse(DocumentWrite.ABSENT);
       return repository().find(name).equals(stored)
           ? new Proposal.Accepted(rollout.updatedState(), List.of(record.write(name, revision)))
           : new Proposal.Rejected("secret \"" + name + "\" was changed concurrently");
@@ -122,16 +129,14 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     return new SecretRepository(context.cluster().documents());
   }
 
-  private static boolean hasSameValue(
-      Optional<SecretRepository.StoredSecret> stored, SecretRecord record) {
+  private static boolean hasSameValue(Optional<StoredSecret> stored, SecretRecord record) {
     return stored
-        .flatMap(SecretRepository.StoredSecret::record)
+        .flatMap(StoredSecret::record)
         .filter(old -> old.value().equals(record.value()) && old.owner().equals(record.owner()))
         .isPresent();
   }
 
-  private void checkPrecondition(
-      Optional<SecretRepository.StoredSecret> stored, Precondition precondition) {
+  private void checkPrecondition(Optional<StoredSecret> stored, Precondition precondition) {
     if (stored.isEmpty() && precondition == Precondition.MUST_EXIST) {
       throw notFound();
     }
@@ -147,8 +152,8 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
   }
 
-  private void checkQuota(Optional<SecretRepository.StoredSecret> stored, SecretRecord record) {
-    long others = repository().bytes() - stored.map(SecretRepository.StoredSecret::bytes).orElse(0);
+  private void checkQuota(Optional<StoredSecret> stored, SecretRecord record) {
+    long others = repository().bytes() - stored.map(StoredSecret::bytes).orElse(0);
     if (others + record.bytes() > MAX_TOTAL_BYTES) {
       throw ApiException.conflict(
           "the total size of all secrets would exceed the limit of %d bytes"
@@ -163,13 +168,9 @@ public record SecretUpdater(ApiContext context, SecretName name) {
   }
 
   private SecretRecord newRecord(
-      String content, Optional<SecretRepository.StoredSecret> stored, RequestContext apiRequest) {
-    SecretRecord created =
-        SecretRecord.of(content, context.clock().instant(), apiRequest.caller(), RANDOM);
-    return stored
-        .flatMap(SecretRepository.StoredSecret::record)
-        .map(created::after)
-        .orElse(created);
+      String content, Optional<StoredSecret> stored, RequestContext apiRequest) {
+    var created = SecretRecord.of(content, context.clock().instant(), apiRequest.caller(), RANDOM);
+    return stored.flatMap(StoredSecret::record).map(created::after).orElse(created);
   }
 
   /** Validates the size and returns the content in canonical base64. */
@@ -203,7 +204,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
     authorize(apiRequest);
     checkUnused(context.state());
-    if (ApiContext.runMode(apiRequest) == ApiContext.RunMode.APPLY) {
+    if (!apiRequest.isDryRun()) {
       context.changeReadingStore(this::removal);
     }
   }
@@ -224,17 +225,118 @@ public record SecretUpdater(ApiContext context, SecretName name) {
         state.spec().ingress().dns().map(dns -> dns.zonesUsing(name)).orElse(List.of());
     if (!zones.isEmpty()) {
       throw ApiException.conflict(
-          "secret \""
-              + name
-              + "\" is in use by these DNS zones: "
-              + NameListFormatter.format(zones),
+          "secret \"%s\" is in use by these DNS zones: %s"
+              .formatted(name, NameListFormatter.format(zones)),
           "first remove those zones from ingress.zones in cluster.yml: pcctl cluster edit");
     }
   }
 
   private Proposal removal(ClusterState state) {
-    SecretRepository.StoredSecret stored = repository().find(name).orElseThrow(this::notFound);
+    StoredSecret stored = repository().find(name).orElseThrow(this::notFound);
     checkUnused(state);
     return new Proposal.Accepted(state, List.of(SecretRepository.delete(name, stored)));
+  }
+
+  /**
+   * The effect of a new secret value on the stacks that use it.
+   *
+   * @param resolved those stacks, rendered with the new value
+   * @param redeployed the stacks that are redeployed immediately
+   */
+  private record SecretRollout(
+      ClusterState state,
+      SecretName secret,
+      SortedMap<StackName, SecretReferences.Resolved> resolved,
+      SortedMap<StackName, DesiredStack.Running> redeployed) {
+    static SecretRollout of(
+        ApiContext context, ClusterState state, SecretName secret, SecretRecord record) {
+      StackRepository updated = StackRepository.of(context).with(secret, record.resolved());
+      SortedMap<StackName, SecretReferences.Resolved> all = new TreeMap<>();
+      SecretUsage.of(context, state)
+          .of(secret)
+          .revisions()
+          .forEach(
+              (stack, used) ->
+                  updated
+                      .resolveSecrets(stack, used)
+                      .map(StackStateLookup::checkSize)
+                      .ifPresent(f -> all.put(stack, f)));
+      SortedMap<StackName, DesiredStack.Running> redeployed = new TreeMap<>();
+      all.forEach(
+          (stack, resolvedStack) ->
+              redeploy(StackRevisionRetention.of(context, state, stack), resolvedStack)
+                  .ifPresent(run -> redeployed.put(stack, run)));
+      return new SecretRollout(state, secret, all, redeployed);
+    }
+
+    /**
+     * Redeploys the stack even if swarm rolled back an earlier secret change. A revision that never
+     * ran is not retried, because a new secret is unlikely to fix it.
+     */
+    private static Optional<DesiredStack.Running> redeploy(
+        StackRevisionRetention retention, SecretReferences.Resolved resolvedStack) {
+      return retention
+          .desiredRunning()
+          .filter(_ -> !retention.hasFailed())
+          .map(
+              run ->
+                  new DesiredStack.Running(
+                      resolvedStack.stack().content(),
+                      resolvedStack.services(),
+                      run.since(),
+                      run.settings(),
+                      retention.lastRunRevision(),
+                      Optional.of(gate(run)),
+                      run.earlierUpdates(),
+                      run.blockVolumes()))
+          .map(run -> retention.observed().map(stack -> stack.startDeployment(run)).orElse(run));
+    }
+
+    /** The old value is gone, so only a deployment that was pending anyway can be rolled back. */
+    private static HealthGate gate(DesiredStack.Running run) {
+      return run.gate()
+          .filter(gate -> gate.status() == HealthGate.Status.PENDING && gate.rollback().isEmpty())
+          .orElseGet(() -> HealthGate.pending(Optional.empty()));
+    }
+
+    /** Returns the cluster state with the new desired state of the affected stacks. */
+    ClusterState updatedState() {
+      SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>(state.stacks());
+      resolved.forEach(
+          (stack, resolvedStack) ->
+              desiredStacks.computeIfPresent(
+                  stack, (_, desired) -> StackStateLookup.withContent(desired, resolvedStack)));
+      desiredStacks.putAll(redeployed);
+      return state.withStacks(desiredStacks);
+    }
+
+    /**
+     * Stopped and rolled-back stacks get the new value when the operator next starts or deploys
+     * them.
+     */
+    SetSecretResult toResponse(Outcome outcome) {
+      List<SetSecretResult.UpdatedStack> updated = new ArrayList<>();
+      List<StackName> deferred = new ArrayList<>();
+      resolved.forEach(
+          (stack, resolvedStack) -> {
+            if (redeployed.containsKey(stack)
+                && state.stacks().get(stack) instanceof DesiredStack.Running run) {
+              updated.add(
+                  new SetSecretResult.UpdatedStack(
+                      stack, resolvedStack.stack().content(), changedServices(run, resolvedStack)));
+            } else {
+              deferred.add(stack);
+            }
+          });
+      return new SetSecretResult(secret, outcome, updated, deferred);
+    }
+
+    private static List<ServiceName> changedServices(
+        DesiredStack.Running run, SecretReferences.Resolved resolved) {
+      return resolved.services().entrySet().stream()
+          .filter(service -> !run.services().entrySet().contains(service))
+          .map(Map.Entry::getKey)
+          .toList();
+    }
   }
 }
