@@ -10,15 +10,14 @@ import org.personalcontainers.cli.app.AppCommands;
 import org.personalcontainers.cli.backup.BackupCommands;
 import org.personalcontainers.cli.cert.CertCommands;
 import org.personalcontainers.cli.cluster.ClusterCommands;
-import org.personalcontainers.cli.command.CliCommand;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CommandGroup;
-import org.personalcontainers.cli.command.CommandTreeEntry;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.command.HelpPage;
-import org.personalcontainers.cli.command.Subcommand;
 import org.personalcontainers.cli.context.ContextCommands;
+import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.declaration.CommandGroup;
+import org.personalcontainers.cli.declaration.CommandTreeEntry;
+import org.personalcontainers.cli.declaration.Subcommand;
 import org.personalcontainers.cli.image.ImageCommands;
 import org.personalcontainers.cli.network.NetworkCommands;
 import org.personalcontainers.cli.node.NodeCommands;
@@ -31,6 +30,7 @@ import org.personalcontainers.cli.user.TokenCommands;
 import org.personalcontainers.cli.user.UiCommand;
 import org.personalcontainers.cli.user.UserCommands;
 import org.personalcontainers.cli.volume.VolumeCommands;
+import org.personalcontainers.core.spec.SpellingSuggester;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,33 +40,35 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Finds and runs the command named by the command-line arguments. */
 record CommandDispatcher(CliConsole console) {
+
   static List<Subcommand<CommandTreeEntry>> subcommands() {
     return List.of(
-        new Subcommand<>("cluster", "Manage the cluster", new ClusterCommands()),
-        new Subcommand<>("node", "Manage nodes", new NodeCommands()),
-        new Subcommand<>("network", "Manage networks", new NetworkCommands()),
-        new Subcommand<>("volume", "Manage volumes", new VolumeCommands()),
-        new Subcommand<>("backup", "Make, test and restore backups", new BackupCommands()),
-        new Subcommand<>("stack", "Manage stacks", new StackCommands()),
-        new Subcommand<>("app", "Manage single-image apps", new AppCommands()),
-        new Subcommand<>("secret", "Manage secrets", new SecretCommands()),
-        new Subcommand<>("image", "Push your own images to the nodes", new ImageCommands()),
-        new Subcommand<>("registry", "Manage logins to image registries", new RegistryCommands()),
-        new Subcommand<>("cert", "Manage HTTPS certificates", new CertCommands()),
-        new Subcommand<>("alert", "List, test and mute alerts", new AlertCommands()),
-        new Subcommand<>("operation", "Manage long-running operations", new OperationCommands()),
-        new Subcommand<>("user", "Manage users", new UserCommands()),
-        new Subcommand<>("token", "Manage API tokens", new TokenCommands()),
-        new Subcommand<>("context", "Manage connections to remote clusters", new ContextCommands()),
-        new Subcommand<>("events", "Show recent cluster events", new EventsCommand()),
+        new Subcommand<>("cluster", "Manage the cluster", ClusterCommands::group),
+        new Subcommand<>("node", "Manage nodes", NodeCommands::group),
+        new Subcommand<>("network", "Manage networks", NetworkCommands::group),
+        new Subcommand<>("volume", "Manage volumes", VolumeCommands::group),
+        new Subcommand<>("backup", "Make, test and restore backups", BackupCommands::group),
+        new Subcommand<>("stack", "Manage stacks", StackCommands::group),
+        new Subcommand<>("app", "Manage single-image apps", AppCommands::group),
+        new Subcommand<>("secret", "Manage secrets", SecretCommands::group),
+        new Subcommand<>("image", "Push your own images to the nodes", ImageCommands::group),
+        new Subcommand<>("registry", "Manage logins to image registries", RegistryCommands::group),
+        new Subcommand<>("cert", "Manage HTTPS certificates", CertCommands::group),
+        new Subcommand<>("alert", "List, test and mute alerts", AlertCommands::group),
+        new Subcommand<>("operation", "Manage long-running operations", OperationCommands::group),
+        new Subcommand<>("user", "Manage users", UserCommands::group),
+        new Subcommand<>("token", "Manage API tokens", TokenCommands::group),
         new Subcommand<>(
-            "top", "Show the live resource usage of nodes and services", new TopCommand()),
-        new Subcommand<>("ui", "Print a one-time login link to the web UI", new UiCommand()),
+            "context", "Manage connections to remote clusters", ContextCommands::group),
+        new Subcommand<>("events", "Show recent cluster events", EventsCommand::command),
+        new Subcommand<>(
+            "top", "Show the live resource usage of nodes and services", TopCommand::command),
+        new Subcommand<>("ui", "Print a one-time login link to the web UI", UiCommand::command),
         new Subcommand<>(
             "completion",
             "Print the completion script for bash, zsh or fish",
-            new CompletionCommand()),
-        new Subcommand<>("version", "Show the pcctl and Java versions", new VersionCommand()));
+            CompletionCommand::command),
+        new Subcommand<>("version", "Show the pcctl and Java versions", VersionCommand::command));
   }
 
   ExitCode run(List<String> args) {
@@ -95,13 +97,14 @@ record CommandDispatcher(CliConsole console) {
       return ExitCode.SUCCESS;
     }
     Subcommand<CommandTreeEntry> subcommand = require("pcctl", args, subcommands);
+    CommandTreeEntry target = subcommand.target();
     // A pattern switch would make the JVM generate a class at every start, which the AOT cache
     // cannot store.
-    if (subcommand.target() instanceof CliCommand command) {
-      return new CommandInvocation("pcctl " + args.getFirst(), subcommand.summary(), command)
+    if (target instanceof CliCommand command) {
+      return new SelectedCommand("pcctl " + args.getFirst(), subcommand.summary(), command)
           .run(rest, console);
     }
-    List<Subcommand<CliCommand>> commands = ((CommandGroup) subcommand.target()).commands();
+    List<Subcommand<CliCommand>> commands = ((CommandGroup) target).commands();
     return dispatchGroup(subcommand, commands, helpLast(rest));
   }
 
@@ -115,7 +118,7 @@ record CommandDispatcher(CliConsole console) {
     }
     String path = "pcctl " + group.name();
     Subcommand<CliCommand> command = require(path, args, commands);
-    return new CommandInvocation(path + " " + args.getFirst(), command.summary(), command.target())
+    return new SelectedCommand(path + " " + args.getFirst(), command.summary(), command.target())
         .run(args.subList(1, args.size()), console);
   }
 
@@ -166,20 +169,30 @@ record CommandDispatcher(CliConsole console) {
     String advice =
         DockerHints.forCommand(line.subList(1, line.size()))
             .map(hint -> "\n" + hint)
-            .orElseGet(() -> CommandSuggestion.suffix(name, known));
+            .orElseGet(() -> suggestion(name, known));
     throw CliException.invalidInput(
         "unknown command \"%s %s\"%s\nFor usage, run: %s --help"
             .formatted(path, name, advice, path));
   }
 
   /**
+   * Returns a "did you mean" suffix for an error message, or an empty string if no candidate is
+   * similar.
+   */
+  private static String suggestion(String input, Collection<String> candidates) {
+    return SpellingSuggester.suggest(input, candidates)
+        .map(candidate -> "; did you mean \"" + candidate + "\"?")
+        .orElse("");
+  }
+
+  /**
    * Parses the arguments of one command and runs it. The path is the full command name, such as
    * {@code pcctl node ls}.
    */
-  private record CommandInvocation(String path, String summary, CliCommand command) {
+  private record SelectedCommand(String path, String summary, CliCommand command) {
     ExitCode run(List<String> rest, CliConsole console) {
       CommandSpec spec =
-          HelpPage.withSummary(path.substring(path.lastIndexOf(' ') + 1), summary, command);
+          command.specWithSummary(path.substring(path.lastIndexOf(' ') + 1), summary);
       // Commands interpret arguments that start with @ themselves: an htpasswd file or an image
       // digest.
       CommandLine commandLine = new CommandLine(spec).setExpandAtFiles(false);
@@ -217,7 +230,7 @@ record CommandDispatcher(CliConsole console) {
       String advice =
           DockerHints.forOption(argument, spec)
               .map(hint -> "\n" + hint)
-              .orElseGet(() -> CommandSuggestion.suffix(argument, known));
+              .orElseGet(() -> suggestion(argument, known));
       return prefix + "\"" + argument + "\"" + advice;
     }
   }

@@ -1,21 +1,20 @@
 package org.personalcontainers.cli;
 
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.ApiGetCommand;
-import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliMessageFormatter;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
@@ -26,71 +25,71 @@ import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.json.JsonCodec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl events}. */
-final class EventsCommand implements ApiGetCommand<EventList> {
+final class EventsCommand {
   private static final String FOLLOW = "--follow";
   private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
   private static final List<String> HEADINGS =
       List.of("ID", "TIME", "SEVERITY", "TYPE", "SUBJECT", "ACTOR", "MESSAGE");
 
-  @Override
-  public CommandSpec spec() {
-    return ApiGetCommand.helpPage(
+  private EventsCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.api(
             "pcctl events [--follow] [--type TYPE] [--severity LEVEL] [--subject KIND[/NAME]]"
-                + " [--after ID] [--limit N] [--output FORMAT]",
-            List.of(
-                "The cluster stores about the last 1000 events. An event is shown as pending until"
-                    + " it is stored, which needs a leader."),
-            List.of(
-                "pcctl events --limit 20",
-                "pcctl events --severity warning --subject node/pi2",
-                "pcctl events --follow"))
-        .addOption(CliOptions.flag("Follow new events", FOLLOW))
-        .addOption(CliOptions.value("TYPE", "Show only one type, such as stack-deployed", "--type"))
-        .addOption(
-            CliOptions.value(
-                "LEVEL", "Lowest severity to show: info, warning or error", "--severity"))
-        .addOption(
-            CliOptions.value(
-                "KIND[/NAME]", "Show only one subject, such as stack or stack/blog", "--subject"))
-        .addOption(CliOptions.value("ID", "Show only the events after this one", "--after"))
-        .addOption(
-            CliOptions.value(
-                "N", "Show the last N events, or the first N with --after", "--limit"));
+                + " [--after ID] [--limit N] [--output FORMAT]")
+        .description(
+            """
+            The cluster stores about the last 1000 events. An event is shown as pending until it is
+            stored, which needs a leader.
+            """)
+        .examples(
+            "pcctl events --limit 20",
+            "pcctl events --severity warning --subject node/pi2",
+            "pcctl events --follow")
+        .flag("Follow new events", FOLLOW)
+        .option("TYPE", "Show only one type, such as stack-deployed", "--type")
+        .option("LEVEL", "Lowest severity to show: info, warning or error", "--severity")
+        .option("KIND[/NAME]", "Show only one subject, such as stack or stack/blog", "--subject")
+        .option("ID", "Show only the events after this one", "--after")
+        .option("N", "Show the last N events, or the first N with --after", "--limit")
+        .runs(EventsCommand::run);
   }
 
-  @Override
-  public ApiCall<NoBody, EventList> request(ParseResult args) {
-    return withOptions(ApiEndpoints.LIST_EVENTS, args);
+  private static ExitCode run(Invocation cli) {
+    if (!cli.isSet(FOLLOW)) {
+      return cli.query(withOptions(ApiEndpoints.LIST_EVENTS, cli), EventsCommand::tables);
+    }
+    ApiCall<NoBody, EventList> request = withOptions(ApiEndpoints.LIST_EVENTS, cli);
+    new Follower(cli.console(), cli.format(), cli.send(request))
+        .run(cli.client(), withOptions(ApiEndpoints.STREAM_EVENTS, cli));
+    return ExitCode.SUCCESS;
   }
 
   /** Each option has the name of the query parameter that it sets. */
   private static <R> ApiCall<NoBody, R> withOptions(
-      ApiEndpoint<NoBody, R> endpoint, ParseResult args) {
+      ApiEndpoint<NoBody, R> endpoint, Invocation cli) {
     ApiCall<NoBody, R> call = endpoint.call();
     for (ApiParameter<?> parameter : endpoint.parameters()) {
-      call = withOption(call, parameter, args);
+      call = withOption(call, parameter, cli);
     }
     return call;
   }
 
   private static <R, T> ApiCall<NoBody, R> withOption(
-      ApiCall<NoBody, R> call, ApiParameter<T> parameter, ParseResult args) {
+      ApiCall<NoBody, R> call, ApiParameter<T> parameter, Invocation cli) {
     String option = "--" + parameter.name();
     try {
-      return args.hasMatchedOption(option)
-          ? call.with(parameter, parameter.parse(args.matchedOptionValue(option, "")))
+      return cli.isSet(option)
+          ? call.with(parameter, parameter.parse(cli.option(option, "")))
           : call;
     } catch (IllegalArgumentException e) {
       throw CliException.invalidInput("invalid value for " + option + ": " + e.getMessage());
     }
   }
 
-  @Override
-  public List<TextTable> tables(EventList response) {
+  private static List<TextTable> tables(EventList response) {
     List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
     response.all().forEach(event -> rows.add(row(event)));
     return List.of(new TextTable(rows));
@@ -99,7 +98,7 @@ final class EventsCommand implements ApiGetCommand<EventList> {
   private static List<String> row(ClusterEvent event) {
     return List.of(
         event.id() == 0 ? "pending" : String.valueOf(event.id()),
-        event.time().truncatedTo(ChronoUnit.SECONDS).toString(),
+        StateLabels.time(event.time()),
         event.severity().name().toLowerCase(Locale.ROOT),
         event.type().code(),
         event.subject().toString(),
@@ -110,21 +109,7 @@ final class EventsCommand implements ApiGetCommand<EventList> {
   /** The columns have fixed widths, because the later rows are not known yet. */
   private static TextTable followedRow(List<String> cells) {
     String line = "%-5s  %-20s  %-8s  %-18s  %-14s  %-12s  %s".formatted(cells.toArray());
-    return new TextTable(List.of(List.of(line)));
-  }
-
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    if (!CliOptions.isSet(args, FOLLOW)) {
-      return ApiGetCommand.super.run(args, console);
-    }
-    OutputFormat format = OutputFormat.of(args);
-    ApiCall<NoBody, EventList> request = request(args);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      new Follower(console, format, client.send(request))
-          .run(client, withOptions(ApiEndpoints.STREAM_EVENTS, args));
-    }
-    return ExitCode.SUCCESS;
+    return TextTable.ofRow(line);
   }
 
   /** Prints events until standard output is closed. IDs are valid on every manager. */

@@ -22,7 +22,7 @@ public final class Main {
     Runtime.getRuntime().halt(code.number());
   }
 
-  static CliConsole console() {
+  public static CliConsole console() {
     return new CliConsole(
         System.in,
         stream(FileDescriptor.out),
@@ -30,7 +30,7 @@ public final class Main {
         CliEnvironment.ofProcess());
   }
 
-  static ExitCode run(List<String> args, CliConsole console) {
+  public static ExitCode run(List<String> args, CliConsole console) {
     try {
       return new CommandDispatcher(console).run(args);
     } catch (RuntimeException bug) {

@@ -8,63 +8,49 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.personalcontainers.cli.change.ProgressDisplay;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.ApiGetCommand;
-import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.output.UsageLabels;
-import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.ClusterUsage;
-import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.spec.NodeName;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl top}. */
-final class TopCommand implements ApiGetCommand<ClusterUsage> {
+final class TopCommand {
   private static final String NO_STREAM = "--no-stream";
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
 
-  @Override
-  public CommandSpec spec() {
-    return ApiGetCommand.helpPage(
-            "pcctl top [--no-stream] [--output FORMAT]",
-            List.of(
-                "On a terminal, the tables refresh every 2 seconds until you press Ctrl-C.",
-                "",
-                "For a node, 100% CPU means all of its cores. DISK is the disk that holds Docker's"
-                    + " data, and TEMP is the hottest sensor.",
-                "For a service, the values are sums over its containers, and 100% CPU means one"
-                    + " core, as in docker stats. The busiest service is first."),
-            List.of("pcctl top", "pcctl top --no-stream", "pcctl top --output json"))
-        .addOption(CliOptions.flag("Print one measurement and exit", NO_STREAM));
+  private TopCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.api("pcctl top [--no-stream] [--output FORMAT]")
+        .description(
+            """
+            On a terminal, the tables refresh every 2 seconds until you press Ctrl-C.
+
+            For a node, 100% CPU means all of its cores. DISK is the disk that holds Docker's data,
+            and TEMP is the hottest sensor. For a service, the values are sums over its containers,
+            and 100% CPU means one core, as in docker stats. The busiest service is first.
+            """)
+        .examples("pcctl top", "pcctl top --no-stream", "pcctl top --output json")
+        .flag("Print one measurement and exit", NO_STREAM)
+        .runs(TopCommand::run);
   }
 
-  @Override
-  public ApiCall<NoBody, ClusterUsage> request(ParseResult args) {
-    return ApiEndpoints.GET_USAGE.call();
-  }
-
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    if (CliOptions.isSet(args, NO_STREAM)
-        || OutputFormat.of(args) != OutputFormat.TABLE
-        || !console.isTerminal()) {
-      return ApiGetCommand.super.run(args, console);
+  private static ExitCode run(Invocation cli) {
+    if (cli.isSet(NO_STREAM) || !cli.printsTables() || !cli.console().isTerminal()) {
+      return cli.query(ApiEndpoints.GET_USAGE.call(), TopCommand::tables);
     }
-    ProgressDisplay display = new ProgressDisplay(console, OutputFormat.TABLE);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      while (!console.out().checkError() && !Thread.currentThread().isInterrupted()) {
-        display.show(screen(client.send(request(args)), console));
-        LockSupport.parkNanos(REFRESH_INTERVAL.toNanos());
-      }
+    ProgressDisplay display = new ProgressDisplay(cli.console(), OutputFormat.TABLE);
+    while (!cli.out().checkError() && !Thread.currentThread().isInterrupted()) {
+      display.show(screen(cli.send(ApiEndpoints.GET_USAGE), cli.console()));
+      LockSupport.parkNanos(REFRESH_INTERVAL.toNanos());
     }
     return ExitCode.SUCCESS;
   }
@@ -83,14 +69,12 @@ final class TopCommand implements ApiGetCommand<ClusterUsage> {
     return lines;
   }
 
-  @Override
-  public List<TextTable> tables(ClusterUsage usage) {
+  private static List<TextTable> tables(ClusterUsage usage) {
     return List.of(nodes(usage), services(usage));
   }
 
   private static TextTable nodes(ClusterUsage usage) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NODE", "CPU", "MEMORY", "DISK", "TEMP", "STATUS"));
+    var rows = TextTable.builder("NODE", "CPU", "MEMORY", "DISK", "TEMP", "STATUS");
     for (ClusterUsage.Node node : usage.nodes()) {
       String name = node.name().value();
       String error = TerminalSanitizer.sanitize(node.error().orElse("").replace('\n', ' '));
@@ -99,7 +83,7 @@ final class TopCommand implements ApiGetCommand<ClusterUsage> {
               .map(machine -> row(name, machine))
               .orElse(List.of(name, "-", "-", "-", "-", "Unreachable: " + error)));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   private static List<String> row(String name, ClusterUsage.Machine machine) {
@@ -113,22 +97,20 @@ final class TopCommand implements ApiGetCommand<ClusterUsage> {
   }
 
   private static TextTable services(ClusterUsage usage) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("SERVICE", "CPU", "MEMORY", "CONTAINERS", "NODES"));
+    var rows = TextTable.builder("SERVICE", "CPU", "MEMORY", "CONTAINERS", "NODES");
     usage.services().stream()
         .sorted(Comparator.comparingLong(ClusterUsage.Service::cpuMillicores).reversed())
         .forEach(
             service ->
                 rows.add(
-                    List.of(
-                        service.name().value(),
-                        format("%.1f%%", service.cpuMillicores() / 10.0),
-                        ByteSizes.format(service.memoryUsedBytes()),
-                        String.valueOf(service.containers()),
-                        service.nodes().stream()
-                            .map(NodeName::value)
-                            .collect(Collectors.joining(",")))));
-    return new TextTable(rows);
+                    service.name().value(),
+                    format("%.1f%%", service.cpuMillicores() / 10.0),
+                    ByteSizes.format(service.memoryUsedBytes()),
+                    String.valueOf(service.containers()),
+                    service.nodes().stream()
+                        .map(NodeName::value)
+                        .collect(Collectors.joining(","))));
+    return rows.build();
   }
 
   private static String format(String pattern, double value) {

@@ -1,36 +1,31 @@
 package org.personalcontainers.cli;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.SequencedMap;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.command.HelpPage;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.process.BuildVersion;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl version}. */
-final class VersionCommand implements CliCommand {
-  @Override
-  public CommandSpec spec() {
-    return HelpPage.of(
-            "pcctl version [--output FORMAT]",
-            List.of(),
-            List.of("pcctl version", "pcctl version --output json"))
-        .addOption(OutputFormat.option());
+final class VersionCommand {
+
+  private VersionCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.of("pcctl version [--output FORMAT]")
+        .examples("pcctl version", "pcctl version --output json")
+        .add(OutputFormat.option())
+        .runs(VersionCommand::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
+  private static ExitCode run(Invocation cli) {
     SequencedMap<String, String> fields = new LinkedHashMap<>();
     fields.put("pcctl", BuildVersion.NUMBER);
     fields.put("java", System.getProperty("java.runtime.version"));
-    new KeyValueOutput(fields).print(console.out(), format);
+    new KeyValueOutput(fields).print(cli.out(), cli.format());
     return ExitCode.SUCCESS;
   }
 }

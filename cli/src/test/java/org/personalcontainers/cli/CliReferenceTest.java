@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CommandGroup;
-import org.personalcontainers.cli.command.CommandTreeEntry;
-import org.personalcontainers.cli.command.Subcommand;
+import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.declaration.CommandGroup;
+import org.personalcontainers.cli.declaration.CommandTreeEntry;
+import org.personalcontainers.cli.declaration.Subcommand;
 
 /** Generates docs/reference/cli.md from the help pages. Rewrite it with {@code -Dgolden=write}. */
 final class CliReferenceTest {

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.command.Subcommand;
+import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.declaration.CommandGroup;
+import org.personalcontainers.cli.declaration.Subcommand;
 
 /** Tests command lookup and the help pages. */
 final class CommandDispatcherTest {

@@ -14,11 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CommandGroup;
-import org.personalcontainers.cli.command.CommandTreeEntry;
-import org.personalcontainers.cli.command.HelpPage;
-import org.personalcontainers.cli.command.Subcommand;
+import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.declaration.CommandGroup;
+import org.personalcontainers.cli.declaration.CommandTreeEntry;
+import org.personalcontainers.cli.declaration.Subcommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -98,7 +97,8 @@ final class CommandSpecsTest {
             subcommand ->
                 switch (subcommand.target()) {
                   case CliCommand command ->
-                      Stream.of(new Subcommand<>(subcommand.name(), subcommand.summary(), command));
+                      Stream.of(
+                          new Subcommand<>(subcommand.name(), subcommand.summary(), () -> command));
                   case CommandGroup group -> group.commands().stream();
                 });
   }
@@ -108,7 +108,7 @@ final class CommandSpecsTest {
   @MethodSource("commands")
   void helpLinesAreValidFormatStrings(Subcommand<CliCommand> command) {
     UsageMessageSpec usage =
-        HelpPage.withSummary(command.name(), command.summary(), command.target()).usageMessage();
+        command.target().specWithSummary(command.name(), command.summary()).usageMessage();
     Stream.of(usage.description(), usage.footer())
         .flatMap(Stream::of)
         .forEach(line -> assertDoesNotThrow(() -> line.formatted(), line));

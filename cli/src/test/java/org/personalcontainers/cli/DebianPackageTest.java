@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.cli.aot.AotTrainingManagerApi;
 
 /**
  * Unpacks the package of this build and runs its maintainer scripts. The tests are ordered like a

@@ -5,11 +5,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.stack.EnvFileLoader;
 import org.personalcontainers.cli.stack.StackChangeFlow;
@@ -20,10 +17,9 @@ import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
-import picocli.CommandLine.ParseResult;
 
 /** Converts the options of {@code app deploy} and {@code app update} to an {@link AppChange}. */
-record AppArguments(ParseResult args, CliConsole console) {
+record AppArguments(Invocation cli) {
   private static final String[] NONE = {};
 
   /**
@@ -37,9 +33,7 @@ record AppArguments(ParseResult args, CliConsole console) {
     Optional<Boolean> open = choice(AppOptions.OPEN, AppOptions.AUTH);
     Optional<AppChange.EnvChange> env = Optional.of(environment());
     List<BasicAuthLogin> logins =
-        isSet(AppOptions.AUTH)
-            ? new BasicAuthResolver(args, console).logins(deployed.get())
-            : List.of();
+        isSet(AppOptions.AUTH) ? new BasicAuthResolver(cli).logins(deployed.get()) : List.of();
     return new AppChange(
         image,
         list(values(AppOptions.DOMAIN), AppOptions.DOMAIN_RM),
@@ -63,7 +57,7 @@ record AppArguments(ParseResult args, CliConsole console) {
 
   /** Prints the compose file that the manager would generate. */
   ExitCode show(Supplier<AppSpec> app) {
-    console.out().print(AppComposeFile.render(valid(app)));
+    cli.out().print(AppComposeFile.render(valid(app)));
     return ExitCode.SUCCESS;
   }
 
@@ -81,9 +75,7 @@ record AppArguments(ParseResult args, CliConsole console) {
   }
 
   StackSource fetchSource(StackName name) {
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      return StackChangeFlow.fetchSource(client, name);
-    }
+    return StackChangeFlow.fetchSource(cli.client(), name);
   }
 
   static AppSpec valid(Supplier<AppSpec> app) {
@@ -142,14 +134,14 @@ record AppArguments(ParseResult args, CliConsole console) {
   }
 
   boolean isSet(String option) {
-    return CliOptions.isSet(args, option);
+    return cli.isSet(option);
   }
 
   private Optional<String> value(String option) {
-    return Optional.ofNullable(args.matchedOptionValue(option, null));
+    return cli.option(option);
   }
 
   private List<String> values(String option) {
-    return List.of(args.matchedOptionValue(option, NONE));
+    return List.of(cli.option(option, NONE));
   }
 }

@@ -1,8 +1,7 @@
 package org.personalcontainers.cli.app;
 
-import org.personalcontainers.cli.command.CliOptions;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import org.personalcontainers.cli.client.Invocation;
+import org.personalcontainers.cli.declaration.CliCommand;
 
 /**
  * The options of {@code pcctl app deploy} and {@code pcctl app update}. They are separate from
@@ -40,83 +39,60 @@ final class AppOptions {
 
   private AppOptions() {}
 
-  static CommandSpec addDeployOptions(CommandSpec spec) {
-    return addShared(spec)
-        .addOption(CliOptions.value("NAME", "App name (default: the image name)", NAME));
+  static CliCommand addDeployOptions(CliCommand command) {
+    return addShared(command).option("NAME", "App name (default: the image name)", NAME);
   }
 
-  static CommandSpec addUpdateOptions(CommandSpec spec) {
-    return addShared(spec)
-        .addOption(CliOptions.flag("Send the HSTS header again", HSTS))
-        .addOption(CliOptions.repeatable("NAME", "Remove a domain", DOMAIN_RM))
-        .addOption(
-            CliOptions.repeatable(
-                "PORT", "Remove a published port, such as 8080 or 53/udp", PUBLISH_RM))
-        .addOption(CliOptions.repeatable("NAME", "Remove a mounted secret", SECRET_RM))
-        .addOption(CliOptions.repeatable("NAME", "Remove an environment variable", ENV_RM))
-        .addOption(
-            CliOptions.repeatable(
-                "TARGET", "Remove the mount at this container path; its data is kept", VOLUME_RM))
-        .addOption(
-            CliOptions.repeatable("USER", "Remove a user that was set with --auth", AUTH_RM));
+  static CliCommand addUpdateOptions(CliCommand command) {
+    return addShared(command)
+        .flag("Send the HSTS header again", HSTS)
+        .repeatable("NAME", "Remove a domain", DOMAIN_RM)
+        .repeatable("PORT", "Remove a published port, such as 8080 or 53/udp", PUBLISH_RM)
+        .repeatable("NAME", "Remove a mounted secret", SECRET_RM)
+        .repeatable("NAME", "Remove an environment variable", ENV_RM)
+        .repeatable(
+            "TARGET", "Remove the mount at this container path; its data is kept", VOLUME_RM)
+        .repeatable("USER", "Remove a user that was set with --auth", AUTH_RM);
   }
 
   /** Returns whether the command line has any of the options of {@code app update}. */
-  static boolean hasUpdateOption(ParseResult args) {
-    return addUpdateOptions(CommandSpec.create()).optionsMap().keySet().stream()
-        .anyMatch(args::hasMatchedOption);
+  static boolean hasUpdateOption(Invocation cli) {
+    return addUpdateOptions(CliCommand.of("")).spec().optionsMap().keySet().stream()
+        .anyMatch(cli::isSet);
   }
 
-  private static CommandSpec addShared(CommandSpec spec) {
-    return spec.addOption(
-            CliOptions.repeatable(
-                "NAME", "Domain to serve the app on over HTTPS (repeatable)", DOMAIN))
-        .addOption(
-            CliOptions.flag(
-                "Serve the domains only on the internal entry point; without a domain, only other services can reach the app",
-                INTERNAL))
-        .addOption(CliOptions.flag("Move an internal app to the public entry point", PUBLIC))
-        .addOption(CliOptions.value("PORT", "Port that the container listens on", PORT))
-        .addOption(
-            CliOptions.repeatable(
-                "PORT:TARGET",
-                "Publish a port on the LAN, such as 8080:80 or 53:53/udp",
-                "-p",
-                PUBLISH))
-        .addOption(
-            CliOptions.repeatable("NAME", "Mount a cluster secret at /run/secrets/NAME", SECRET))
-        .addOption(CliOptions.value("PATH", "Route only this path prefix, such as /api", ROUTE))
-        .addOption(
-            CliOptions.value(
-                "PATH", "HTTP health check path; unhealthy containers receive no requests", HEALTH))
-        .addOption(CliOptions.value("N", "Number of replicas", REPLICAS))
-        .addOption(CliOptions.repeatable("NAME=VALUE", "Set an environment variable", "-e", ENV))
-        .addOption(
-            CliOptions.repeatable("FILE", "Read environment variables from a file", ENV_FILE))
-        .addOption(
-            CliOptions.repeatable(
-                "SOURCE:TARGET", "Mount a named volume, or a path under /opt/docker", "-v", VOLUME))
-        .addOption(
-            CliOptions.value(
-                "SIZE", "Memory limit of each container, such as 256M; 0 for no limit", MEMORY))
-        .addOption(
-            CliOptions.value("N", "CPU limit of each container, such as 0.5; 0 for no limit", CPUS))
-        .addOption(
-            CliOptions.repeatable(
-                "USER",
-                "Require basic authentication and prompt for the password; also accepts"
-                    + " USER:@PASSWORD_FILE, an htpasswd line or @HTPASSWD_FILE",
-                AUTH))
-        .addOption(
-            CliOptions.value(
-                "POLICY",
-                "Update the image automatically: digest, patch, minor, notify or off",
-                AUTO_UPDATE))
-        .addOption(
-            CliOptions.value(
-                "TIME", "Time between update checks (default: 15m)", AUTO_UPDATE_INTERVAL))
-        .addOption(CliOptions.flag("Remove authentication that was set with --auth", OPEN))
-        .addOption(CliOptions.flag("Do not send the HSTS header", NO_HSTS))
-        .addOption(CliOptions.flag("Print the generated compose file without deploying it", SHOW));
+  private static CliCommand addShared(CliCommand command) {
+    return command
+        .repeatable("NAME", "Domain to serve the app on over HTTPS (repeatable)", DOMAIN)
+        .flag(
+            "Serve the domains only on the internal entry point; without a domain, only other services can reach the app",
+            INTERNAL)
+        .flag("Move an internal app to the public entry point", PUBLIC)
+        .option("PORT", "Port that the container listens on", PORT)
+        .repeatable(
+            "PORT:TARGET", "Publish a port on the LAN, such as 8080:80 or 53:53/udp", "-p", PUBLISH)
+        .repeatable("NAME", "Mount a cluster secret at /run/secrets/NAME", SECRET)
+        .option("PATH", "Route only this path prefix, such as /api", ROUTE)
+        .option("PATH", "HTTP health check path; unhealthy containers receive no requests", HEALTH)
+        .option("N", "Number of replicas", REPLICAS)
+        .repeatable("NAME=VALUE", "Set an environment variable", "-e", ENV)
+        .repeatable("FILE", "Read environment variables from a file", ENV_FILE)
+        .repeatable(
+            "SOURCE:TARGET", "Mount a named volume, or a path under /opt/docker", "-v", VOLUME)
+        .option("SIZE", "Memory limit of each container, such as 256M; 0 for no limit", MEMORY)
+        .option("N", "CPU limit of each container, such as 0.5; 0 for no limit", CPUS)
+        .repeatable(
+            "USER",
+            "Require basic authentication and prompt for the password; also accepts"
+                + " USER:@PASSWORD_FILE, an htpasswd line or @HTPASSWD_FILE",
+            AUTH)
+        .option(
+            "POLICY",
+            "Update the image automatically: digest, patch, minor, notify or off",
+            AUTO_UPDATE)
+        .option("TIME", "Time between update checks (default: 15m)", AUTO_UPDATE_INTERVAL)
+        .flag("Remove authentication that was set with --auth", OPEN)
+        .flag("Do not send the HSTS header", NO_HSTS)
+        .flag("Print the generated compose file without deploying it", SHOW);
   }
 }

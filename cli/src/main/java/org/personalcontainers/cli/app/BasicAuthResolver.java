@@ -7,18 +7,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.stack.BcryptPasswords;
 import org.personalcontainers.core.compose.BasicAuthLogin;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Resolves the {@code --auth} options of an app into logins. Passwords come from a prompt, a file
  * or standard input. They never come from an argument, which all users of the machine can see.
  */
-record BasicAuthResolver(ParseResult args, CliConsole console) {
+record BasicAuthResolver(Invocation cli) {
   private static final String[] NONE = {};
 
   /**
@@ -26,7 +25,7 @@ record BasicAuthResolver(ParseResult args, CliConsole console) {
    * because bcrypt produces a different hash each time.
    */
   List<BasicAuthLogin> logins(List<BasicAuthLogin> existing) {
-    List<String> values = List.of(args.matchedOptionValue(AppOptions.AUTH, NONE));
+    List<String> values = List.of(cli.option(AppOptions.AUTH, NONE));
 
     try {
       return values.stream().flatMap(value -> logins(value, existing)).toList();
@@ -78,17 +77,17 @@ record BasicAuthResolver(ParseResult args, CliConsole console) {
   }
 
   private BasicAuthLogin readLogin(String user, List<BasicAuthLogin> existing) {
-    return PasswordPrompt.isInteractive(console)
+    return PasswordPrompt.isInteractive(cli.console())
         ? promptLogin(user, existing)
         : login(user, readStdinLine(), existing);
   }
 
   /** Prompts twice, unless the password matches the existing login. */
   private BasicAuthLogin promptLogin(String user, List<BasicAuthLogin> existing) {
-    String password = PasswordPrompt.read("Password for " + user + ": ", console);
+    String password = PasswordPrompt.read("Password for " + user + ": ", cli.console());
     Optional<BasicAuthLogin> match = findExisting(user, password, existing);
     if (match.isEmpty()) {
-      PasswordPrompt.confirm(password, console);
+      PasswordPrompt.confirm(password, cli.console());
     }
     return match.orElseGet(() -> BcryptPasswords.login(user, password));
   }
@@ -107,6 +106,6 @@ record BasicAuthResolver(ParseResult args, CliConsole console) {
 
   /** Reads one line per user. */
   private String readStdinLine() {
-    return console.readLine().orElse("").replaceFirst("\r$", "");
+    return cli.console().readLine().orElse("").replaceFirst("\r$", "");
   }
 }

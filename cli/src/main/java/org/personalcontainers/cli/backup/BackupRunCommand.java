@@ -2,72 +2,52 @@ package org.personalcontainers.cli.backup;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.ApiGetCommand;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.OperationWatcher;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.BackupMessages;
 import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl backup run} and {@code pcctl backup test}. */
-record BackupRunCommand(boolean tests) implements CliCommand {
-  @Override
-  public CommandSpec spec() {
+record BackupRunCommand(boolean tests) {
+
+  CliCommand command() {
     String command = tests ? "pcctl backup test" : "pcctl backup run";
-    return ApiGetCommand.helpPage(
-            command + " [STACK...] [--no-wait] [--output FORMAT]",
+    return CliCommand.api(command + " [STACK...] [--no-wait] [--output FORMAT]")
+        .description(
             tests
                 ? List.of(
                     "Restores the last backup into scratch space, verifies the files, and loads each dump into",
                     "a temporary container. Of large data it restores a sample. The stacks are not affected.")
                 : List.of(
-                    "Backs up one stack after the other. The exit code is 1 if any backup fails."),
-            List.of(command, command + " gitea"))
-        .addPositional(
-            CliOptions.positionals(0, "STACK", "Stack names (default: all, and the cluster itself)")
-                .toBuilder()
-                .arity("0..*")
-                .required(false)
-                .build())
-        .addOption(CliOptions.dryRun())
-        .addOption(CliOptions.noWait());
+                    "Backs up one stack after the other. The exit code is 1 if any backup fails."))
+        .examples(command, command + " gitea")
+        .optionalArguments("STACK", "Stack names (default: all, and the cluster itself)")
+        .add(CliOptions.dryRun(), CliOptions.noWait())
+        .runs(this::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
+  private ExitCode run(Invocation cli) {
     List<StackName> stacks =
-        Stream.of(args.matchedPositionalValue(0, new String[0]))
-            .map(name -> CliOptions.parse(name, StackName::new))
-            .toList();
+        Stream.of(cli.arguments(0)).map(name -> CliOptions.parse(name, StackName::new)).toList();
     var endpoint = tests ? ApiEndpoints.START_RESTORE_TESTS : ApiEndpoints.START_BACKUPS;
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        OperationList planned =
-            client.send(endpoint.call(new BackupMessages.Selection(stacks)).dryRun());
-        TextTable table =
-            new TextTable(
-                planned.operations().stream()
-                    .map(it -> List.of("Would " + it.description()))
-                    .toList());
-        new ResponseOutput<>(JsonCodec.of(OperationList.class), planned, List.of(table))
-            .print(console.out(), OutputFormat.of(args));
-        return ExitCode.SUCCESS;
-      }
-      return new OperationWatcher(client, args, console)
-          .watchAll(
-              client.send(endpoint.call(new BackupMessages.Selection(stacks))).operations(), false);
+    if (cli.isDryRun()) {
+      OperationList planned =
+          cli.send(endpoint.call(new BackupMessages.Selection(stacks)).dryRun());
+      TextTable table =
+          new TextTable(
+              planned.operations().stream()
+                  .map(it -> List.of("Would " + it.description()))
+                  .toList());
+      return cli.print(planned, table);
     }
+    return new OperationWatcher(cli)
+        .watchAll(
+            cli.send(endpoint.call(new BackupMessages.Selection(stacks))).operations(), false);
   }
 }

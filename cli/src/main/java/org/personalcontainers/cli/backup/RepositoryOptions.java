@@ -11,16 +11,15 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.PasswordPrompt;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.core.api.BackupMessages;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.spec.RepositoryUrl;
 import org.personalcontainers.transport.disk.IoErrorText;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** Reads a repository's credentials from files, variables and prompts, and never from arguments. */
 final class RepositoryOptions {
@@ -33,56 +32,55 @@ final class RepositoryOptions {
   /** The variables of a backend that are also taken from the environment. */
   private static final Map<String, List<String>> LOGINS =
       Map.of(
-          "s3", List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"),
-          "b2", List.of("B2_ACCOUNT_ID", "B2_ACCOUNT_KEY"),
-          "rest", List.of("RESTIC_REST_USERNAME", "RESTIC_REST_PASSWORD"));
+          "s3",
+          List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"),
+          "b2",
+          List.of("B2_ACCOUNT_ID", "B2_ACCOUNT_KEY"),
+          "rest",
+          List.of("RESTIC_REST_USERNAME", "RESTIC_REST_PASSWORD"));
 
   private RepositoryOptions() {}
 
-  static CommandSpec add(CommandSpec spec) {
-    return spec.addPositional(
-            CliOptions.positional(
-                0,
-                "1",
-                "REPOSITORY",
-                "A directory that all nodes mount, or restic's sftp:, s3: or rest: location"))
-        .addOption(
-            CliOptions.value("FILE", "Read the repository's password from a file", PASSWORD_FILE))
-        .addOption(
-            CliOptions.value(
-                "FILE", "Read restic's variables for the backend, as NAME=VALUE lines", ENV_FILE))
-        .addOption(CliOptions.value("FILE", "Private key for SFTP, without a passphrase", SSH_KEY));
+  static CliCommand add(CliCommand command) {
+    return command
+        .argument(
+            "REPOSITORY",
+            "A directory that all nodes mount, or restic's sftp:, s3: or rest: location")
+        .option("FILE", "Read the repository's password from a file", PASSWORD_FILE)
+        .option("FILE", "Read restic's variables for the backend, as NAME=VALUE lines", ENV_FILE)
+        .option("FILE", "Private key for SFTP, without a passphrase", SSH_KEY);
   }
 
-  static BackupMessages.Credentials read(
-      ParseResult args, CliConsole console, boolean needsPassword) {
-    RepositoryUrl url = CliOptions.parse(args.matchedPositionalValue(0, ""), RepositoryUrl::new);
+  static BackupMessages.Credentials read(Invocation cli, boolean needsPassword) {
+    RepositoryUrl url = CliOptions.parse(cli.argument(0), RepositoryUrl::new);
     String backend = url.value().split(":", 2)[0];
     List<String> login = LOGINS.getOrDefault(backend, List.of());
     SortedMap<String, String> variables = new TreeMap<>();
     Stream.concat(login.stream(), Stream.of(PASSWORD))
         .forEach(
             name ->
-                console
+                cli.console()
                     .environment()
                     .variable(name)
                     .ifPresent(value -> variables.put(name, value)));
-    CliOptions.find(args, ENV_FILE).ifPresent(file -> readVariables(file, variables));
-    CliOptions.find(args, SSH_KEY)
-        .ifPresent(file -> variables.put(RepositoryAccess.SSH_KEY, read(file)));
-    CliOptions.find(args, PASSWORD_FILE).ifPresent(file -> variables.put(PASSWORD, read(file)));
-    if (console.isTerminal() && !backend.equals("rest")) {
+    cli.option(ENV_FILE).ifPresent(file -> readVariables(file, variables));
+    cli.option(SSH_KEY).ifPresent(file -> variables.put(RepositoryAccess.SSH_KEY, read(file)));
+    cli.option(PASSWORD_FILE).ifPresent(file -> variables.put(PASSWORD, read(file)));
+    if (cli.console().isTerminal() && !backend.equals("rest")) {
       login.forEach(
-          name -> variables.computeIfAbsent(name, _ -> PasswordPrompt.read(name + ": ", console)));
+          name ->
+              variables.computeIfAbsent(
+                  name, _ -> PasswordPrompt.read(name + ": ", cli.console())));
     }
     if (needsPassword && !variables.containsKey(PASSWORD)) {
-      if (!console.isTerminal()) {
+      if (!cli.console().isTerminal()) {
         throw CliException.invalidInput(
             "the repository's password is missing\nPut it into a file, and add "
                 + PASSWORD_FILE
                 + " FILE");
       }
-      variables.put(PASSWORD, PasswordPrompt.read("Password from the recovery sheet: ", console));
+      variables.put(
+          PASSWORD, PasswordPrompt.read("Password from the recovery sheet: ", cli.console()));
     }
     variables.remove("RESTIC_REPOSITORY");
     return new BackupMessages.Credentials(

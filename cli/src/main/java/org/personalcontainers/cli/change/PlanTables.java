@@ -21,21 +21,17 @@ public final class PlanTables {
 
   private static TextTable emptyPlan(PlanResponse plan) {
     String status = plan.waiting().isEmpty() ? "No changes needed" : "No steps can run right now";
-    return new TextTable(
-        List.of(List.of(status + ": cluster " + plan.cluster() + ", revision " + plan.revision())));
+    return TextTable.ofRow(
+        status + ": cluster " + plan.cluster() + ", revision " + plan.revision());
   }
 
   private static TextTable steps(List<PlanResponse.Step> steps) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("PASS", "NODE", "STEP"));
+    var rows = TextTable.builder("PASS", "NODE", "STEP");
     for (PlanResponse.Step step : steps) {
       rows.add(
-          List.of(
-              String.valueOf(step.pass()),
-              node(step.node()),
-              step.text() + impactNote(step.impact())));
+          String.valueOf(step.pass()), node(step.node()), step.text() + impactNote(step.impact()));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   private static String node(Optional<NodeName> node) {
@@ -52,12 +48,12 @@ public final class PlanTables {
 
   /** Lists the pending work that cannot run yet, and the reasons. */
   public static TextTable waiting(List<PlanResponse.Wait> waiting) {
-    List<List<String>> rows = new ArrayList<>();
+    var rows = TextTable.builder();
     if (!waiting.isEmpty()) {
-      rows.add(List.of("WAITING FOR", "DETAILS"));
+      rows.add("WAITING FOR", "DETAILS");
     }
-    waiting.forEach(wait -> rows.add(List.of(label(wait.kind()), wait.text())));
-    return new TextTable(rows);
+    waiting.forEach(wait -> rows.add(label(wait.kind()), wait.text()));
+    return rows.build();
   }
 
   private static String label(PlanResponse.Kind kind) {

@@ -80,8 +80,8 @@ public final class StatusTables {
   }
 
   private static TextTable nodesWithUsage(ClusterStatus status) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NODE", "ADDRESS", "ROLE", "STATUS", "AVAILABILITY", "CPU", "MEMORY"));
+    var rows =
+        TextTable.builder("NODE", "ADDRESS", "ROLE", "STATUS", "AVAILABILITY", "CPU", "MEMORY");
     for (ClusterStatus.Node node : status.nodes()) {
       Optional<ClusterUsage.Machine> usage =
           status.usage().stream()
@@ -89,16 +89,15 @@ public final class StatusTables {
               .flatMap(measured -> measured.usage().stream())
               .findFirst();
       rows.add(
-          List.of(
-              node.name().value(),
-              node.address().map(Object::toString).orElse("-"),
-              node.role().map(StatusTables::lowerCase).orElse("-"),
-              isNotReady(node, status) ? "NotReady" : label(node),
-              node.availability().map(StatusTables::lowerCase).orElse("-"),
-              usage.map(UsageLabels::cpu).orElse("-"),
-              usage.map(UsageLabels::memory).orElse("-")));
+          node.name().value(),
+          node.address().map(Object::toString).orElse("-"),
+          node.role().map(StatusTables::lowerCase).orElse("-"),
+          isNotReady(node, status) ? "NotReady" : label(node),
+          node.availability().map(StatusTables::lowerCase).orElse("-"),
+          usage.map(UsageLabels::cpu).orElse("-"),
+          usage.map(UsageLabels::memory).orElse("-"));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   /**
@@ -227,19 +226,17 @@ public final class StatusTables {
   }
 
   public static TextTable nodesWithEngine(List<ClusterStatus.Node> nodes) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NODE", "ADDRESS", "ROLE", "AVAILABILITY", "ENGINE", "STATUS"));
+    var rows = TextTable.builder("NODE", "ADDRESS", "ROLE", "AVAILABILITY", "ENGINE", "STATUS");
     for (ClusterStatus.Node node : nodes) {
       rows.add(
-          List.of(
-              node.name().value(),
-              node.address().map(Object::toString).orElse("-"),
-              node.role().map(StatusTables::lowerCase).orElse("-"),
-              node.availability().map(StatusTables::lowerCase).orElse("-"),
-              node.engineVersion().orElse("-"),
-              state(node)));
+          node.name().value(),
+          node.address().map(Object::toString).orElse("-"),
+          node.role().map(StatusTables::lowerCase).orElse("-"),
+          node.availability().map(StatusTables::lowerCase).orElse("-"),
+          node.engineVersion().orElse("-"),
+          state(node));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   private static String lowerCase(Enum<?> constant) {

@@ -36,18 +36,16 @@ final class BootstrapTables {
   private BootstrapTables() {}
 
   static TextTable pendingNodes(Candidates candidates) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NODE", "ADDRESS", "KEY", "WAITING"));
-    rows.add(List.of(candidates.self().value(), candidates.address().value(), "-", "this node"));
+    var rows = TextTable.builder("NODE", "ADDRESS", "KEY", "WAITING");
+    rows.add(candidates.self().value(), candidates.address().value(), "-", "this node");
     for (JoinRequest request : candidates.joinRequests()) {
       rows.add(
-          List.of(
-              request.name().value(),
-              request.address().value(),
-              request.fingerprint().substring(0, Math.min(16, request.fingerprint().length())),
-              HumanDurations.format(request.since())));
+          request.name().value(),
+          request.address().value(),
+          request.fingerprint().substring(0, Math.min(16, request.fingerprint().length())),
+          HumanDurations.format(request.since()));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   /** Returns the plan and the missing nodes. */
@@ -69,10 +67,9 @@ final class BootstrapTables {
   }
 
   private static TextTable missing(List<MissingNode> missing) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("MISSING", "REASON"));
-    missing.forEach(node -> rows.add(List.of(node.contact(), describe(node))));
-    return new TextTable(rows);
+    var rows = TextTable.builder("MISSING", "REASON");
+    missing.forEach(node -> rows.add(node.contact(), describe(node)));
+    return rows.build();
   }
 
   private static String describe(MissingNode missing) {

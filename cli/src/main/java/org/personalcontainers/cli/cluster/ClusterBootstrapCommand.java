@@ -4,21 +4,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.client.UnreachableRetry;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.command.HelpPage;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
@@ -29,7 +26,6 @@ import org.personalcontainers.core.api.BootstrapMessages.Result;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.health.DiagnosticResult;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -37,14 +33,12 @@ import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.spec.yaml.IngressEditor;
 import org.personalcontainers.transport.agent.AgentEndpoints;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Implements {@code pcctl cluster bootstrap} and {@code pcctl cluster adopt}. One of them is run
  * once, on one node, to create the cluster.
  */
-final class ClusterBootstrapCommand implements CliCommand {
+record ClusterBootstrapCommand(boolean adopt) {
   private static final String FILE = "--file";
   private static final String TRACE = "--trace";
   private static final String VIP = "--vip";
@@ -57,101 +51,43 @@ final class ClusterBootstrapCommand implements CliCommand {
   /** Longer than the agent waits for systemd, so that the agent's error arrives first. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(6);
 
-  private final boolean adopt;
-
-  private ClusterBootstrapCommand(boolean adopt) {
-    this.adopt = adopt;
-  }
-
-  static CliCommand bootstrap() {
-    return new ClusterBootstrapCommand(false);
-  }
-
-  static CliCommand adopt() {
-    return new ClusterBootstrapCommand(true);
-  }
-
   private String name() {
     return adopt ? "adopt" : "bootstrap";
   }
 
-  @Override
-  public CommandSpec spec() {
+  CliCommand command() {
     return (adopt ? adoptHelp() : bootstrapHelp())
-        .addOption(
-            CliOptions.value(
-                "ADDRESS", "Free LAN address that moves to another node after a failure", VIP))
-        .addOption(
-            CliOptions.value("FILE", "Use this cluster.yml instead of the defaults", "-f", FILE))
-        .addOption(JoinKeyOptions.open())
-        .addOption(JoinKeyOptions.ttl())
-        .addOption(JoinKeyOptions.uses())
-        .addOption(CliOptions.yes())
-        .addOption(CliOptions.dryRun())
-        .addOption(CliOptions.noWait())
-        .addOption(CliOptions.flag("Continue even if a host check fails", SKIP_CHECKS))
-        .addOption(
-            CliOptions.value("FILE", "Write a timing trace for https://ui.perfetto.dev", TRACE))
-        .addOption(OutputFormat.option());
+        .option("ADDRESS", "Free LAN address that moves to another node after a failure", VIP)
+        .option("FILE", "Use this cluster.yml instead of the defaults", "-f", FILE)
+        .add(JoinKeyOptions.open(), JoinKeyOptions.ttl())
+        .add(JoinKeyOptions.uses(), CliOptions.yes())
+        .add(CliOptions.dryRun(), CliOptions.noWait())
+        .flag("Continue even if a host check fails", SKIP_CHECKS)
+        .option("FILE", "Write a timing trace for https://ui.perfetto.dev", TRACE)
+        .add(OutputFormat.option())
+        .runs(this::run);
   }
 
-  private CommandSpec bootstrapHelp() {
-    return HelpPage.of(
-        "pcctl cluster bootstrap [--file FILE] [--yes] [OPTIONS]",
-        List.of(
-            "Lists the nodes that sent a join request with a valid key, shows the plan and any"
-                + " missing nodes,",
-            "then asks for confirmation. If the command is interrupted, run it again.",
-            "Once the cluster is created, setup continues in the background.",
-            "",
-            "The host checks of pcctl cluster doctor run first. A failed check stops the command, and a warning does not.",
-            "",
-            "By default, more nodes can join with the key in join.yml for 24 hours after the"
-                + " bootstrap."),
-        List.of(
-            "pcctl cluster bootstrap",
-            "pcctl cluster bootstrap --file cluster.yml --yes",
-            "pcctl cluster bootstrap --uses 1 --ttl 7d",
-            "pcctl cluster bootstrap --dry-run"));
-  }
-
-  private CommandSpec adoptHelp() {
-    return HelpPage.of(
-        "pcctl cluster adopt [--file FILE] [--yes] [OPTIONS]",
-        List.of(
-            "Install the packages and join.yml on every node of the swarm, then run this on a swarm manager.",
-            "It shows the cluster.yml that describes the nodes, networks and volumes, and the plan, then asks for confirmation.",
-            "",
-            "No container is restarted and no data is moved. Changes that need a restart wait for an approval.",
-            "Existing services keep running and stay unmanaged."),
-        List.of(
-            "pcctl cluster adopt --dry-run",
-            "pcctl cluster adopt",
-            "pcctl cluster adopt --dry-run --output json | jq -r .yaml > cluster.yml",
-            "pcctl cluster adopt --file cluster.yml --yes"));
-  }
-
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
-    Request request = parseRequest(args, console);
-    TraceRecorder trace = new TraceRecorder(optionValue(args, TRACE));
-    EndpointResolver resolver = new EndpointResolver(console);
+  private ExitCode run(Invocation cli) {
+    Request request = parseRequest(cli);
+    TraceRecorder trace = new TraceRecorder(cli.option(TRACE));
+    EndpointResolver resolver = new EndpointResolver(cli.console());
     try (ApiClient agent = resolver.agent()) {
       Candidates candidates = agent.send(AgentEndpoints.LIST_JOIN_REQUESTS);
       if (candidates.obstacle().isEmpty()) {
-        if (format == OutputFormat.TABLE) {
-          BootstrapTables.pendingNodes(candidates).print(console.out());
-          console.out().print("\n");
-          console.out().flush();
+        if (cli.printsTables()) {
+          BootstrapTables.pendingNodes(candidates).print(cli.out());
+          cli.out().print("\n");
+          cli.out().flush();
         }
         trace.record(
             "start manager",
             () -> agent.sendWithin(START_TIMEOUT, AgentEndpoints.START_MANAGER.call()));
       }
-      Optional<ClusterInfo> cluster = UnreachableRetry.call(console, () -> localCluster(resolver));
+      Optional<ClusterInfo> cluster =
+          UnreachableRetry.call(cli.console(), () -> localCluster(resolver));
       if (cluster.isPresent()) {
-        return resume(cluster.get(), request, trace, resolver, args, console);
+        return resume(cluster.get(), request, trace, resolver, cli);
       }
       candidates
           .obstacle()
@@ -160,10 +96,49 @@ final class ClusterBootstrapCommand implements CliCommand {
                   rejectBootstrap(reason, resolver.remoteAccessHint(candidates.membership())));
     }
     try (ApiClient manager = resolver.localManager()) {
-      ExitCode code = previewAndBootstrap(manager, request, trace, args, console);
+      ExitCode code = previewAndBootstrap(manager, request, trace, cli);
       trace.write(manager);
       return code;
     }
+  }
+
+  private CliCommand bootstrapHelp() {
+    return CliCommand.of("pcctl cluster bootstrap [--file FILE] [--yes] [OPTIONS]")
+        .description(
+            """
+            Lists the nodes that sent a join request with a valid key, shows the plan and any
+            missing nodes, then asks for confirmation. If the command is interrupted, run it again.
+            Once the cluster is created, setup continues in the background.
+
+            The host checks of pcctl cluster doctor run first. A failed check stops the command,
+            and a warning does not.
+
+            By default, more nodes can join with the key in join.yml for 24 hours after the
+            bootstrap.
+            """)
+        .examples(
+            "pcctl cluster bootstrap",
+            "pcctl cluster bootstrap --file cluster.yml --yes",
+            "pcctl cluster bootstrap --uses 1 --ttl 7d",
+            "pcctl cluster bootstrap --dry-run");
+  }
+
+  private CliCommand adoptHelp() {
+    return CliCommand.of("pcctl cluster adopt [--file FILE] [--yes] [OPTIONS]")
+        .description(
+            """
+            Install the packages and join.yml on every node of the swarm, then run this on a swarm
+            manager. It shows the cluster.yml that describes the nodes, networks and volumes, and
+            the plan, then asks for confirmation.
+
+            No container is restarted and no data is moved. Changes that need a restart wait for an
+            approval. Existing services keep running and stay unmanaged.
+            """)
+        .examples(
+            "pcctl cluster adopt --dry-run",
+            "pcctl cluster adopt",
+            "pcctl cluster adopt --dry-run --output json | jq -r .yaml > cluster.yml",
+            "pcctl cluster adopt --file cluster.yml --yes");
   }
 
   /** Returns the cluster that this node's manager already belongs to, if any. */
@@ -190,46 +165,38 @@ final class ClusterBootstrapCommand implements CliCommand {
       Request request,
       TraceRecorder trace,
       EndpointResolver resolver,
-      ParseResult args,
-      CliConsole console) {
+      Invocation cli) {
     try (ApiClient manager = resolver.localManager()) {
-      reportExisting(cluster, request, manager, args, console);
-      if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        new ResponseOutput<>(JsonCodec.of(ClusterInfo.class), cluster, List.of())
-            .print(console.out(), OutputFormat.of(args));
-        return ExitCode.SUCCESS;
+      reportExisting(cluster, request, manager, cli);
+      if (cli.isDryRun()) {
+        return cli.print(cluster);
       }
-      ExitCode code =
-          watchResult(() -> sendBootstrap(manager, request), manager, trace, args, console);
+      ExitCode code = watchResult(() -> sendBootstrap(manager, request), manager, trace, cli);
       trace.write(manager);
       return code;
     }
   }
 
   private static void reportExisting(
-      ClusterInfo cluster,
-      Request request,
-      ApiClient manager,
-      ParseResult args,
-      CliConsole console) {
-    rejectDifferentSpec(cluster.cluster(), request, manager, args);
-    console.err().println("Cluster " + cluster.cluster() + " already exists: " + cluster.id());
+      ClusterInfo cluster, Request request, ApiClient manager, Invocation cli) {
+    rejectDifferentSpec(cluster.cluster(), request, manager, cli);
+    cli.err().println("Cluster " + cluster.cluster() + " already exists: " + cluster.id());
     if (request.key().isPresent()) {
-      console.warn(KEY_LIMITS_UNCHANGED);
+      cli.warn(KEY_LIMITS_UNCHANGED);
     }
-    console.err().flush();
+    cli.err().flush();
   }
 
   /** Rejects a file that differs from the spec of the existing cluster. */
   private static void rejectDifferentSpec(
-      ClusterName cluster, Request request, ApiClient manager, ParseResult args) {
-    if (args.hasMatchedOption(FILE) && !matchesExistingSpec(manager, request.yaml())) {
+      ClusterName cluster, Request request, ApiClient manager, Invocation cli) {
+    if (cli.isSet(FILE) && !matchesExistingSpec(manager, request.yaml())) {
       throw CliException.failed(
           "cluster "
               + cluster
               + " already exists; nothing was changed\n"
               + "To apply the file, run: pcctl cluster apply --file "
-              + args.matchedOptionValue(FILE, "FILE"));
+              + cli.option(FILE, "FILE"));
     }
   }
 
@@ -255,41 +222,31 @@ final class ClusterBootstrapCommand implements CliCommand {
             + hint);
   }
 
-  private static Request parseRequest(ParseResult args, CliConsole console) {
+  private static Request parseRequest(Invocation cli) {
     return new Request(
-        optionValue(args, FILE)
-            .map(name -> ClusterSpecFile.load(name, console.in()).validatedText()),
-        JoinKeyOptions.parseIfSet(args));
-  }
-
-  private static Optional<String> optionValue(ParseResult args, String option) {
-    return Optional.<String>ofNullable(args.matchedOptionValue(option, null));
+        cli.option(FILE)
+            .map(name -> ClusterSpecFile.load(name, cli.console().in()).validatedText()),
+        JoinKeyOptions.parseIfSet(cli));
   }
 
   private ExitCode previewAndBootstrap(
-      ApiClient manager,
-      Request request,
-      TraceRecorder trace,
-      ParseResult args,
-      CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
+      ApiClient manager, Request request, TraceRecorder trace, Invocation cli) {
     Preview preview =
         trace.record(
             "dry run",
             () ->
                 UnreachableRetry.call(
-                    console, () -> withVip(manager, sendDryRun(manager, request), args)));
-    boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
+                    cli.console(), () -> withVip(manager, sendDryRun(manager, request), cli)));
+    boolean dryRun = cli.isDryRun();
     List<TextTable> tables =
         adopt ? BootstrapTables.adoption(preview) : BootstrapTables.tables(preview);
-    if (dryRun || format == OutputFormat.TABLE) {
-      new ResponseOutput<>(JsonCodec.large(Preview.class), preview, tables)
-          .print(console.out(), format);
+    if (dryRun || cli.printsTables()) {
+      cli.print(preview, tables);
     } else {
-      tables.forEach(table -> table.print(console.err()));
+      tables.forEach(table -> table.print(cli.err()));
     }
-    JoinKeyOptions.warnIfOpen(args, console);
-    reportChecks(new Checklist(preview.checks()), args, console);
+    JoinKeyOptions.warnIfOpen(cli);
+    reportChecks(new Checklist(preview.checks()), cli);
     if (dryRun) {
       return ExitCode.SUCCESS;
     }
@@ -297,17 +254,16 @@ final class ClusterBootstrapCommand implements CliCommand {
         (adopt ? "Adopt these nodes as cluster " : "Create cluster ")
             + preview.plan().cluster()
             + "?";
-    return switch (ConfirmationPrompt.confirm(question, args, console)) {
-      case NO -> ExitCode.FAILURE;
-      case YES -> bootstrapAndWatch(manager, preview, trace, args, console);
-    };
+    return cli.confirm(question)
+        ? bootstrapAndWatch(manager, preview, trace, cli)
+        : ExitCode.FAILURE;
   }
 
-  private static void reportChecks(Checklist checks, ParseResult args, CliConsole console) {
-    checks.describe(DiagnosticResult.Outcome.WARNING).forEach(console::warn);
+  private static void reportChecks(Checklist checks, Invocation cli) {
+    checks.describe(DiagnosticResult.Outcome.WARNING).forEach(cli::warn);
     List<String> failures = checks.describe(DiagnosticResult.Outcome.FAILED);
-    if (CliOptions.isSet(args, SKIP_CHECKS)) {
-      failures.forEach(console::warn);
+    if (cli.isSet(SKIP_CHECKS)) {
+      failures.forEach(cli::warn);
     } else if (!failures.isEmpty()) {
       throw CliException.failed(
               "a host check failed; no cluster was created\n"
@@ -318,9 +274,8 @@ final class ClusterBootstrapCommand implements CliCommand {
     }
   }
 
-  private Preview withVip(ApiClient manager, Preview preview, ParseResult args) {
-    Optional<IpAddress> vip =
-        CliOptions.find(args, VIP).map(text -> CliOptions.parse(text, IpAddress::new));
+  private Preview withVip(ApiClient manager, Preview preview, Invocation cli) {
+    Optional<IpAddress> vip = cli.option(VIP).map(text -> CliOptions.parse(text, IpAddress::new));
     if (vip.isEmpty()) {
       return preview;
     }
@@ -332,7 +287,7 @@ final class ClusterBootstrapCommand implements CliCommand {
               + "; no cluster was created\nSet it only once, and "
               + FloatingAddress.REMEDY);
     }
-    return sendDryRun(manager, new Request(Optional.of(yaml), JoinKeyOptions.parseIfSet(args)));
+    return sendDryRun(manager, new Request(Optional.of(yaml), JoinKeyOptions.parseIfSet(cli)));
   }
 
   private Preview sendDryRun(ApiClient manager, Request request) {
@@ -342,40 +297,33 @@ final class ClusterBootstrapCommand implements CliCommand {
 
   /** Bootstraps with exactly the spec that the user confirmed. */
   private ExitCode bootstrapAndWatch(
-      ApiClient manager,
-      Preview preview,
-      TraceRecorder trace,
-      ParseResult args,
-      CliConsole console) {
-    Request confirmed = new Request(Optional.of(preview.yaml()), JoinKeyOptions.parseIfSet(args));
+      ApiClient manager, Preview preview, TraceRecorder trace, Invocation cli) {
+    Request confirmed = new Request(Optional.of(preview.yaml()), JoinKeyOptions.parseIfSet(cli));
     Result result =
-        trace.record("create cluster", () -> bootstrapWithRetry(manager, confirmed, args, console));
-    if (OutputFormat.of(args) == OutputFormat.TABLE
+        trace.record("create cluster", () -> bootstrapWithRetry(manager, confirmed, cli));
+    if (cli.printsTables()
         && ClusterYaml.parse("cluster.yml", preview.yaml())
             instanceof ClusterSpecResult.Valid(var spec, _)
         && spec.nodes().size() > 1
         && spec.ingress().vip().isEmpty()) {
-      console
-          .out()
+      cli.out()
           .println(
               "For one LAN address that survives a failed node, run next: pcctl cluster vip ADDRESS");
     }
-    return watchResult(() -> result, manager, trace, args, console);
+    return watchResult(() -> result, manager, trace, cli);
   }
 
   /**
    * A claimed node can become unreachable. If the user interrupts at that point, nothing continues
    * in the background.
    */
-  private Result bootstrapWithRetry(
-      ApiClient manager, Request request, ParseResult args, CliConsole console) {
-    ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.of(args));
+  private Result bootstrapWithRetry(ApiClient manager, Request request, Invocation cli) {
+    ProgressDisplay progress = new ProgressDisplay(cli.console(), cli.format());
     String notice =
         "The %s is not complete and does not continue in the background.\nTo resume it, run the same command again: pcctl cluster %s"
             .formatted(adopt ? "adoption" : "bootstrap", name());
     try (InterruptNotice _ = new InterruptNotice(progress, notice)) {
-      return UnreachableRetry.call(
-          console, () -> attemptBootstrap(manager, request, args, console));
+      return UnreachableRetry.call(cli.console(), () -> attemptBootstrap(manager, request, cli));
     }
   }
 
@@ -383,14 +331,13 @@ final class ClusterBootstrapCommand implements CliCommand {
    * Checks for an existing cluster before each attempt. A restarted manager has to load its state
    * first, and another operator may have bootstrapped in the meantime.
    */
-  private Result attemptBootstrap(
-      ApiClient manager, Request request, ParseResult args, CliConsole console) {
+  private Result attemptBootstrap(ApiClient manager, Request request, Invocation cli) {
     Optional<ClusterInfo> existing = findCluster(manager);
-    existing.ifPresent(cluster -> reportExisting(cluster, request, manager, args, console));
+    existing.ifPresent(cluster -> reportExisting(cluster, request, manager, cli));
     Result result = sendBootstrap(manager, request);
-    rejectDifferentSpec(result.cluster(), request, manager, args);
-    if (existing.isEmpty() && OutputFormat.of(args) == OutputFormat.TABLE) {
-      console.out().println("Cluster " + result.cluster() + " created: " + result.id());
+    rejectDifferentSpec(result.cluster(), request, manager, cli);
+    if (existing.isEmpty() && cli.printsTables()) {
+      cli.out().println("Cluster " + result.cluster() + " created: " + result.id());
     }
     return result;
   }
@@ -400,20 +347,15 @@ final class ClusterBootstrapCommand implements CliCommand {
   }
 
   private static ExitCode watchResult(
-      Supplier<Result> bootstrap,
-      ApiClient manager,
-      TraceRecorder trace,
-      ParseResult args,
-      CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
-    try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(manager, console, format)) {
+      Supplier<Result> bootstrap, ApiClient manager, TraceRecorder trace, Invocation cli) {
+    try (ReconcileProgressWatcher watch =
+        new ReconcileProgressWatcher(manager, cli.console(), cli.format())) {
       Result result = bootstrap.get();
-      if (format != OutputFormat.TABLE) {
-        new ResponseOutput<>(JsonCodec.of(Result.class), result, List.of())
-            .print(console.out(), format);
+      if (!cli.printsTables()) {
+        cli.print(result);
       }
-      console.out().flush();
-      return CliOptions.isSet(args, CliOptions.NO_WAIT)
+      cli.out().flush();
+      return cli.isSet(CliOptions.NO_WAIT)
           ? ExitCode.SUCCESS
           : trace.record("wait for convergence", () -> watch.awaitConvergence(result.revision()));
     }

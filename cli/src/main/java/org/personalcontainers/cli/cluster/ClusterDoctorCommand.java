@@ -7,15 +7,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.command.HelpPage;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.FindingLines;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.BootstrapMessages;
@@ -25,57 +23,53 @@ import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.health.DiagnosticResult;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.transport.agent.AgentEndpoints;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl cluster doctor}. */
-final class ClusterDoctorCommand implements CliCommand {
+final class ClusterDoctorCommand {
   private static final String LOCAL = "--local";
   private static final String BUNDLE = "--bundle";
   private static final DiagnosticCheck MANAGER = DiagnosticCheck.ofCluster("manager");
 
-  @Override
-  public CommandSpec spec() {
-    return HelpPage.of(
-            "pcctl cluster doctor [--local] [--bundle FILE] [OPTIONS]",
-            List.of(
-                "Checks the configuration of each node, and tests the ports between nodes, the overlay network, the volumes, DNS and the ingress.",
-                "Then shows the health findings. Exits with code 1 if a check fails or the cluster is not healthy.",
-                "",
-                "Needs the admin role, but no quorum. Before the bootstrap, or if no manager responds, it checks only the node on which it runs."),
-            List.of(
-                "pcctl cluster doctor",
-                "pcctl cluster doctor --local",
-                "pcctl cluster doctor --bundle support.zip"))
-        .addOption(CliOptions.flag("Check only this node, without a manager", LOCAL))
-        .addOption(
-            CliOptions.value(
-                "FILE",
-                "Also write a ZIP archive with the status and logs, without secrets",
-                BUNDLE))
-        .addOption(OutputFormat.option())
-        .addOption(EndpointResolver.option());
+  private ClusterDoctorCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.of("pcctl cluster doctor [--local] [--bundle FILE] [OPTIONS]")
+        .description(
+            """
+            Checks the configuration of each node, and tests the ports between nodes, the overlay
+            network, the volumes, DNS and the ingress. Then shows the health findings. Exits with
+            code 1 if a check fails or the cluster is not healthy.
+
+            Needs the admin role, but no quorum. Before the bootstrap, or if no manager responds,
+            it checks only the node on which it runs.
+            """)
+        .examples(
+            "pcctl cluster doctor",
+            "pcctl cluster doctor --local",
+            "pcctl cluster doctor --bundle support.zip")
+        .flag("Check only this node, without a manager", LOCAL)
+        .option(
+            "FILE", "Also write a ZIP archive with the status and logs, without secrets", BUNDLE)
+        .add(OutputFormat.option(), EndpointResolver.option())
+        .runs(ClusterDoctorCommand::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
-    if (format == OutputFormat.TABLE && console.isTerminal()) {
-      console.err().println("Running the checks. This can take 30 seconds.");
-      console.err().flush();
+  private static ExitCode run(Invocation cli) {
+    if (cli.printsTables() && cli.console().isTerminal()) {
+      cli.err().println("Running the checks. This can take 30 seconds.");
+      cli.err().flush();
     }
-    EndpointResolver resolver = new EndpointResolver(console);
-    if (CliOptions.isSet(args, LOCAL)) {
-      return checkNode(resolver, Optional.empty(), args, console);
+    EndpointResolver resolver = new EndpointResolver(cli.console());
+    if (cli.isSet(LOCAL)) {
+      return checkNode(resolver, Optional.empty(), cli);
     }
-    boolean onNode = resolver.targetsThisNode(args);
+    boolean onNode = resolver.targetsThisNode(cli.args());
     Optional<ApiClient> found =
-        onNode ? resolver.findManager(args) : Optional.of(resolver.manager(args));
+        onNode ? resolver.findManager(cli.args()) : Optional.of(resolver.manager(cli.args()));
     if (found.isEmpty()) {
-      return checkNode(resolver, Optional.empty(), args, console);
+      return checkNode(resolver, Optional.empty(), cli);
     }
     try (ApiClient manager = found.get().withoutRetries()) {
       DiagnosticReport report;
@@ -89,14 +83,14 @@ final class ClusterDoctorCommand implements CliCommand {
           throw e.withHint(
               "To check a node without a manager, run there: pcctl cluster doctor --local");
         }
-        return checkNode(resolver, Optional.of(e), args, console);
+        return checkNode(resolver, Optional.of(e), cli);
       }
-      return reportCluster(manager, report, args, console);
+      return reportCluster(manager, report, cli);
     }
   }
 
   private static ExitCode reportCluster(
-      ApiClient manager, DiagnosticReport report, ParseResult args, CliConsole console) {
+      ApiClient manager, DiagnosticReport report, Invocation cli) {
     List<DiagnosticResult> results = new ArrayList<>(report.results());
     Optional<HealthReport> health = Optional.empty();
     try {
@@ -119,15 +113,11 @@ final class ClusterDoctorCommand implements CliCommand {
                         ApiEndpoints.GET_NODE_SUPPORT_FILES.with(ApiParameters.NODE, node)));
           }
         },
-        args,
-        console);
+        cli);
   }
 
   private static ExitCode checkNode(
-      EndpointResolver resolver,
-      Optional<CliException> managerError,
-      ParseResult args,
-      CliConsole console) {
+      EndpointResolver resolver, Optional<CliException> managerError, Invocation cli) {
     try (ApiClient agent = resolver.agent()) {
       BootstrapMessages.Candidates node = agent.send(AgentEndpoints.LIST_JOIN_REQUESTS);
       List<DiagnosticResult> results =
@@ -146,8 +136,7 @@ final class ClusterDoctorCommand implements CliCommand {
       return finish(
           new DoctorResult(results, Optional.empty()),
           bundle -> bundle.add("nodes/" + node.self(), () -> localSupportFiles(agent)),
-          args,
-          console);
+          cli);
     }
   }
 
@@ -164,20 +153,19 @@ final class ClusterDoctorCommand implements CliCommand {
   }
 
   private static ExitCode finish(
-      DoctorResult result, Consumer<SupportBundle> addFiles, ParseResult args, CliConsole console) {
+      DoctorResult result, Consumer<SupportBundle> addFiles, Invocation cli) {
     Checklist checklist = new Checklist(result.results());
-    if (OutputFormat.of(args) == OutputFormat.TABLE) {
-      console.out().print(checklist.text());
-      result.health().ifPresent(health -> printHealth(health, console));
+    if (cli.printsTables()) {
+      cli.out().print(checklist.text());
+      result.health().ifPresent(health -> printHealth(health, cli.console()));
     } else {
-      new ResponseOutput<>(JsonCodec.of(DoctorResult.class), result, List.of())
-          .print(console.out(), OutputFormat.of(args));
+      cli.print(result);
     }
-    if (args.hasMatchedOption(BUNDLE)) {
-      console.out().flush();
-      SupportBundle bundle = new SupportBundle(console, checklist);
+    if (cli.isSet(BUNDLE)) {
+      cli.out().flush();
+      SupportBundle bundle = new SupportBundle(cli.console(), checklist);
       addFiles.accept(bundle);
-      bundle.write(Path.of(args.matchedOptionValue(BUNDLE, "")));
+      bundle.write(Path.of(cli.option(BUNDLE, "")));
     }
     boolean unhealthy =
         result.health().filter(report -> report.health() != HealthState.HEALTHY).isPresent();

@@ -9,26 +9,20 @@ import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.change.SpecChangeFlow;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.SpecRevision;
-import org.personalcontainers.core.json.JsonCodec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl cluster edit}. */
-final class ClusterEditCommand implements CliCommand {
+final class ClusterEditCommand {
   /**
    * The launcher forces a UTF-8 locale for the JVM, but the editor should use the user's locale.
    */
@@ -40,64 +34,59 @@ final class ClusterEditCommand implements CliCommand {
    */
   private static final String TRAP_SIGINT = "trap : INT; ";
 
-  @Override
-  public CommandSpec spec() {
-    return SpecChangeFlow.helpPage(
-        "pcctl cluster edit [OPTIONS]",
-        List.of(
-            "Opens $VISUAL or $EDITOR, falling back to nano or vi.",
-            "Nothing is changed if the file is invalid or another user changed cluster.yml in the"
-                + " meantime.",
-            "In those cases, and after --dry-run, your edits are saved and their path is printed."),
-        List.of("pcctl cluster edit", "EDITOR=vim pcctl cluster edit --dry-run"));
+  private ClusterEditCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.change("pcctl cluster edit [OPTIONS]")
+        .description(
+            """
+            Opens $VISUAL or $EDITOR, falling back to nano or vi. Nothing is changed if the file is
+            invalid or another user changed cluster.yml in the meantime. In those cases, and after
+            --dry-run, your edits are saved and their path is printed.
+            """)
+        .examples("pcctl cluster edit", "EDITOR=vim pcctl cluster edit --dry-run")
+        .runs(ClusterEditCommand::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      SpecRevision current = client.send(ApiEndpoints.GET_SPEC);
-      Path file = writeTempFile(current);
-      openEditor(file, console);
-      String yaml = read(file);
-      if (yaml.equals(current.yaml())) {
-        delete(file);
-        printUnchanged(current, format, console);
-        return ExitCode.SUCCESS;
-      }
-      return execute(current, file, client, args, console);
+  private static ExitCode run(Invocation cli) {
+    SpecRevision current = cli.send(ApiEndpoints.GET_SPEC);
+    Path file = writeTempFile(current);
+    openEditor(file, cli.console());
+    String yaml = read(file);
+    if (yaml.equals(current.yaml())) {
+      delete(file);
+      printUnchanged(current, cli);
+      return ExitCode.SUCCESS;
     }
+    return execute(current, file, cli);
   }
 
-  private static void printUnchanged(
-      SpecRevision current, OutputFormat format, CliConsole console) {
-    List<TextTable> table = List.of(new TextTable(List.of(List.of("Nothing was changed."))));
-    new ResponseOutput<>(JsonCodec.of(SpecRevision.class), current, table)
-        .print(console.out(), format);
+  private static void printUnchanged(SpecRevision current, Invocation cli) {
+    List<TextTable> table = List.of(TextTable.ofRow("Nothing was changed."));
+    cli.print(current, table);
   }
 
   /**
    * Applies the edited file. The edits are kept if anything fails or the user interrupts the
    * prompt.
    */
-  private static ExitCode execute(
-      SpecRevision current, Path file, ApiClient client, ParseResult args, CliConsole console) {
-    ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.of(args));
+  private static ExitCode execute(SpecRevision current, Path file, Invocation cli) {
+    ProgressDisplay progress = new ProgressDisplay(cli.console(), cli.format());
     try (InterruptNotice _ = new InterruptNotice(progress, "Your edits are saved in " + file)) {
-      String yaml = ClusterSpecFile.load(file.toString(), console.in()).validatedText();
+      String yaml = ClusterSpecFile.load(file.toString(), cli.console().in()).validatedText();
       ApiCall<?, ApplySpecResult> request =
           SpecUpdateRequests.basedOn(yaml, current.revision(), "edit");
-      ExitCode code = new SpecChangeFlow(client, args, console).execute(request);
-      if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        console.err().println(applyHint(file, "to apply them, run", current));
+      ExitCode code = new SpecChangeFlow(cli).execute(request);
+      if (cli.isDryRun()) {
+        cli.err().println(applyHint(file, "to apply them, run", current));
       } else if (code == ExitCode.FAILURE) {
-        keepEdits(file, current, current).ifPresent(console.err()::println);
+        keepEdits(file, current, current).ifPresent(cli.err()::println);
       } else {
         delete(file);
       }
       return code;
     } catch (CliException error) {
-      throw keepEdits(file, current, latestSpec(client, current))
+      throw keepEdits(file, current, latestSpec(cli.client(), current))
           .map(error::withHint)
           .orElse(error);
     }

@@ -2,104 +2,90 @@ package org.personalcontainers.cli.cluster;
 
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.KeyValueOutput;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.JoinKeyList;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.transport.agent.AgentEndpoints;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl cluster key}. */
-final class ClusterKeyCommand implements CliCommand {
+final class ClusterKeyCommand {
   private static final String NEW_CLUSTER = "--new-cluster";
 
-  @Override
-  public CommandSpec spec() {
-    return ApiGetCommand.helpPage(
-            "pcctl cluster key [ls | revoke ID] [OPTIONS]",
-            List.of(
-                "A new node joins the cluster with a join key in its join.yml. By default, a key is"
-                    + " valid for 24 hours.",
-                "A key created with --open is valid until it is revoked. The key is shown only"
-                    + " once.",
-                "",
-                "If no cluster exists yet, this command creates the key for the bootstrap.",
-                "That key admits any number of nodes until 24 hours after the bootstrap,",
-                "unless you pass other limits to pcctl cluster bootstrap."),
-            List.of(
-                "pcctl cluster key",
-                "pcctl cluster key --uses 1 --ttl 30m",
-                "pcctl cluster key ls",
-                "pcctl cluster key revoke 4f7a09c1de"))
-        .addPositional(
-            CliOptions.positional(
-                0, "0..1", "ls | revoke", "List or revoke keys instead of creating one"))
-        .addPositional(CliOptions.positional(1, "0..1", "ID", "ID of the key to revoke"))
-        .addOption(
-            CliOptions.flag("Ignore the context and create the key for a new cluster", NEW_CLUSTER))
-        .addOption(JoinKeyOptions.open())
-        .addOption(JoinKeyOptions.ttl())
-        .addOption(JoinKeyOptions.uses())
-        .addOption(CliOptions.yes())
-        .addOption(CliOptions.dryRun());
+  private ClusterKeyCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.api("pcctl cluster key [ls | revoke ID] [OPTIONS]")
+        .description(
+            """
+            A new node joins the cluster with a join key in its join.yml. By default, a key is
+            valid for 24 hours. A key created with --open is valid until it is revoked. The key is
+            shown only once.
+
+            If no cluster exists yet, this command creates the key for the bootstrap. That key
+            admits any number of nodes until 24 hours after the bootstrap, unless you pass other
+            limits to pcctl cluster bootstrap.
+            """)
+        .examples(
+            "pcctl cluster key",
+            "pcctl cluster key --uses 1 --ttl 30m",
+            "pcctl cluster key ls",
+            "pcctl cluster key revoke 4f7a09c1de")
+        .optionalArgument("ls | revoke", "List or revoke keys instead of creating one")
+        .optionalArgument("ID", "ID of the key to revoke")
+        .flag("Ignore the context and create the key for a new cluster", NEW_CLUSTER)
+        .add(JoinKeyOptions.open(), JoinKeyOptions.ttl())
+        .add(JoinKeyOptions.uses(), CliOptions.yes(), CliOptions.dryRun())
+        .runs(ClusterKeyCommand::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    String action = args.matchedPositionalValue(0, "");
+  private static ExitCode run(Invocation cli) {
+    String action = cli.argument(0);
     return switch (action) {
-      case "" -> create(args, console);
-      case "ls", "list" -> list(args, console);
-      case "revoke" -> revoke(args.matchedPositionalValue(1, ""), args, console);
+      case "" -> create(cli);
+      case "ls", "list" -> list(cli);
+      case "revoke" -> revoke(cli.argument(1), cli);
       default ->
           throw CliException.invalidInput(
               "unknown command \"pcctl cluster key " + action + "\": expected ls or revoke");
     };
   }
 
-  private static ExitCode create(ParseResult args, CliConsole console) {
-    JoinKeyList.CreateRequest request = JoinKeyOptions.parse(args);
-    if (CliOptions.isSet(args, NEW_CLUSTER)) {
-      return printFirstKey(args, console);
+  private static ExitCode create(Invocation cli) {
+    JoinKeyList.CreateRequest request = JoinKeyOptions.parse(cli);
+    if (cli.isSet(NEW_CLUSTER)) {
+      return printFirstKey(cli);
     }
-    EndpointResolver resolver = new EndpointResolver(console);
-    Optional<ApiClient> manager = resolver.findManager(args);
+    EndpointResolver resolver = new EndpointResolver(cli.console());
+    Optional<ApiClient> manager = resolver.findManager(cli.args());
     if (manager.isEmpty()) {
-      return createFirstKey(resolver, args, console);
+      return createFirstKey(resolver, cli);
     }
     try (ApiClient client = manager.get()) {
       // A bootstrap that was canceled or only previewed leaves a manager without a cluster.
       if (client.find(ApiEndpoints.GET_CLUSTER.call()).isEmpty()) {
-        return createFirstKey(resolver, args, console);
+        return createFirstKey(resolver, cli);
       }
-      JoinKeyOptions.warnIfOpen(args, console);
-      if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        return printDryRun(describeLimits(request.uses(), request.ttl()), args, console);
+      JoinKeyOptions.warnIfOpen(cli);
+      if (cli.isDryRun()) {
+        return printDryRun(describeLimits(request.uses(), request.ttl()), cli);
       }
-      JsonCodec<JoinKeyList.Created> codec = JsonCodec.of(JoinKeyList.Created.class);
       JoinKeyList.Created created = client.send(ApiEndpoints.CREATE_JOIN_KEY.call(request));
       TextTable table =
           new TextTable(
@@ -107,31 +93,28 @@ final class ClusterKeyCommand implements CliCommand {
                   List.of("key", created.key()),
                   List.of("id", created.info().id().value()),
                   List.of("limits", describeLimits(created.info()))));
-      new ResponseOutput<>(codec, created, List.of(table))
-          .print(console.out(), OutputFormat.of(args));
-      return ExitCode.SUCCESS;
+      return cli.print(created, table);
     }
   }
 
-  private static ExitCode printDryRun(String limits, ParseResult args, CliConsole console) {
+  private static ExitCode printDryRun(String limits, Invocation cli) {
     SequencedMap<String, String> fields = new LinkedHashMap<>();
     fields.put("key", "would be created and shown once");
     fields.put("limits", limits);
-    new KeyValueOutput(fields).print(console.out(), OutputFormat.of(args));
+    new KeyValueOutput(fields).print(cli.out(), cli.format());
     return ExitCode.SUCCESS;
   }
 
   /** Creates a key before any cluster exists. Its lifetime starts at the bootstrap. */
-  private static ExitCode createFirstKey(
-      EndpointResolver resolver, ParseResult args, CliConsole console) {
+  private static ExitCode createFirstKey(EndpointResolver resolver, Invocation cli) {
     if (belongsToCluster(resolver)) {
       throw resolver.noManagerError();
     }
-    return printFirstKey(args, console);
+    return printFirstKey(cli);
   }
 
-  private static ExitCode printFirstKey(ParseResult args, CliConsole console) {
-    String limits = JoinKeyOptions.asArguments(args);
+  private static ExitCode printFirstKey(Invocation cli) {
+    String limits = JoinKeyOptions.asArguments(cli);
     if (!limits.isEmpty()) {
       throw CliException.invalidInput(
           "cannot use"
@@ -146,7 +129,7 @@ final class ClusterKeyCommand implements CliCommand {
     SequencedMap<String, String> fields = new LinkedHashMap<>();
     fields.put("key", JoinKey.of(random).reveal());
     fields.put("usage", "for a new cluster; add this key to join.yml on every node");
-    new KeyValueOutput(fields).print(console.out(), OutputFormat.of(args));
+    new KeyValueOutput(fields).print(cli.out(), cli.format());
     return ExitCode.SUCCESS;
   }
 
@@ -163,24 +146,18 @@ final class ClusterKeyCommand implements CliCommand {
     }
   }
 
-  private static ExitCode list(ParseResult args, CliConsole console) {
-    JsonCodec<JoinKeyList> codec = JsonCodec.of(JoinKeyList.class);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      JoinKeyList keys = client.send(ApiEndpoints.LIST_JOIN_KEYS);
-      new ResponseOutput<>(codec, keys, List.of(table(keys)))
-          .print(console.out(), OutputFormat.of(args));
-      return ExitCode.SUCCESS;
-    }
+  private static ExitCode list(Invocation cli) {
+    JoinKeyList keys = cli.send(ApiEndpoints.LIST_JOIN_KEYS);
+    return cli.print(keys, table(keys));
   }
 
   private static TextTable table(JoinKeyList keys) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("ID", "STATUS", "LIMITS"));
+    var rows = TextTable.builder("ID", "STATUS", "LIMITS");
     for (JoinKeyList.Key key : keys.keys()) {
       String state = StateLabels.ofConstant(key.state().name());
-      rows.add(List.of(key.id().value(), state, describeLimits(key)));
+      rows.add(key.id().value(), state, describeLimits(key));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   private static String describeLimits(JoinKeyList.Key key) {
@@ -198,40 +175,29 @@ final class ClusterKeyCommand implements CliCommand {
             .orElse(", valid until revoked");
   }
 
-  private static ExitCode revoke(String id, ParseResult args, CliConsole console) {
+  private static ExitCode revoke(String id, Invocation cli) {
     if (id.isEmpty()) {
       throw CliException.invalidInput(
           "a key ID is required; to list keys, run: pcctl cluster key ls");
     }
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      JoinKeyList.Key key = findKey(client, id);
-      if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        return show(key, "Key " + id + " would be revoked.", args, console);
-      }
-      String question = "Revoke key " + id + " of cluster " + client.cluster() + "?";
-      if (ConfirmationPrompt.confirm(question, args, console) == ConfirmationPrompt.Choice.NO) {
-        return ExitCode.FAILURE;
-      }
-      client.send(ApiEndpoints.REVOKE_JOIN_KEY.with(ApiParameters.JOIN_KEY, key.id()));
-      JoinKeyList.Key revoked =
-          new JoinKeyList.Key(
-              key.id(), JoinKeyList.State.REVOKED, key.expiresInSeconds(), key.uses());
-      return show(
-          revoked,
-          "Key " + id + " revoked. Nodes that have already joined are not affected.",
-          args,
-          console);
+    JoinKeyList.Key key = findKey(cli.client(), id);
+    if (cli.isDryRun()) {
+      return show(key, "Key " + id + " would be revoked.", cli);
     }
+    String question = "Revoke key " + id + " of cluster " + cli.client().cluster() + "?";
+    if (!cli.confirm(question)) {
+      return ExitCode.FAILURE;
+    }
+    cli.send(ApiEndpoints.REVOKE_JOIN_KEY.with(ApiParameters.JOIN_KEY, key.id()));
+    JoinKeyList.Key revoked =
+        new JoinKeyList.Key(
+            key.id(), JoinKeyList.State.REVOKED, key.expiresInSeconds(), key.uses());
+    return show(
+        revoked, "Key " + id + " revoked. Nodes that have already joined are not affected.", cli);
   }
 
-  private static ExitCode show(
-      JoinKeyList.Key key, String line, ParseResult args, CliConsole console) {
-    new ResponseOutput<>(
-            JsonCodec.of(JoinKeyList.Key.class),
-            key,
-            List.of(new TextTable(List.of(List.of(line)))))
-        .print(console.out(), OutputFormat.of(args));
-    return ExitCode.SUCCESS;
+  private static ExitCode show(JoinKeyList.Key key, String line, Invocation cli) {
+    return cli.print(key, TextTable.ofRow(line));
   }
 
   private static JoinKeyList.Key findKey(ApiClient client, String id) {

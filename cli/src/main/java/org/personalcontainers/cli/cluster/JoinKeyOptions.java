@@ -2,13 +2,12 @@ package org.personalcontainers.cli.cluster;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.core.api.JoinKeyList;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The options that limit the lifetime and the number of uses of a join key. */
 final class JoinKeyOptions {
@@ -35,38 +34,36 @@ final class JoinKeyOptions {
   }
 
   /** Parses the limits. The defaults are 24 hours and unlimited uses. */
-  static JoinKeyList.CreateRequest parse(ParseResult args) {
-    return new JoinKeyList.CreateRequest(parseTtl(args).map(Duration::toSeconds), parseUses(args));
+  static JoinKeyList.CreateRequest parse(Invocation cli) {
+    return new JoinKeyList.CreateRequest(parseTtl(cli).map(Duration::toSeconds), parseUses(cli));
   }
 
   /** Returns empty if no limit option is set. */
-  static Optional<JoinKeyList.CreateRequest> parseIfSet(ParseResult args) {
-    return asArguments(args).isEmpty() ? Optional.empty() : Optional.of(parse(args));
+  static Optional<JoinKeyList.CreateRequest> parseIfSet(Invocation cli) {
+    return asArguments(cli).isEmpty() ? Optional.empty() : Optional.of(parse(cli));
   }
 
   /** Prints a warning to standard error if the key never expires. */
-  static void warnIfOpen(ParseResult args, CliConsole console) {
-    if (CliOptions.isSet(args, OPEN)) {
-      console.out().flush();
-      console.warnOnce(OPEN_KEY_WARNING);
+  static void warnIfOpen(Invocation cli) {
+    if (cli.isSet(OPEN)) {
+      cli.out().flush();
+      cli.console().warnOnce(OPEN_KEY_WARNING);
     }
   }
 
   /** Returns the options as given, each preceded by a space, for use in a suggested command. */
-  static String asArguments(ParseResult args) {
-    String open = CliOptions.isSet(args, OPEN) ? " " + OPEN : "";
-    return open + asArguments(TTL, args) + asArguments(USES, args);
+  static String asArguments(Invocation cli) {
+    String open = cli.isSet(OPEN) ? " " + OPEN : "";
+    return open + asArguments(TTL, cli) + asArguments(USES, cli);
   }
 
-  private static String asArguments(String option, ParseResult args) {
-    return CliOptions.isSet(args, option)
-        ? " " + option + " " + args.matchedOptionValue(option, "")
-        : "";
+  private static String asArguments(String option, Invocation cli) {
+    return cli.isSet(option) ? " " + option + " " + cli.option(option, "") : "";
   }
 
-  private static Optional<Duration> parseTtl(ParseResult args) {
-    boolean open = CliOptions.isSet(args, OPEN);
-    if (open && CliOptions.isSet(args, TTL)) {
+  private static Optional<Duration> parseTtl(Invocation cli) {
+    boolean open = cli.isSet(OPEN);
+    if (open && cli.isSet(TTL)) {
       throw CliException.invalidInput(
           "conflicting options: "
               + OPEN
@@ -77,14 +74,14 @@ final class JoinKeyOptions {
     }
     return open
         ? Optional.empty()
-        : Optional.of(HumanDurations.parse(args.matchedOptionValue(TTL, DEFAULT_TTL)));
+        : Optional.of(HumanDurations.parse(cli.option(TTL, DEFAULT_TTL)));
   }
 
-  private static Optional<Integer> parseUses(ParseResult args) {
-    if (!CliOptions.isSet(args, USES)) {
+  private static Optional<Integer> parseUses(Invocation cli) {
+    if (!cli.isSet(USES)) {
       return Optional.empty();
     }
-    long uses = SpecUpdateRequests.parseNumber(USES, args.matchedOptionValue(USES, ""));
+    long uses = SpecUpdateRequests.parseNumber(USES, cli.option(USES, ""));
     if (uses < 1 || uses > 1000) {
       throw CliException.invalidInput(USES + " must be between 1 and 1000");
     }

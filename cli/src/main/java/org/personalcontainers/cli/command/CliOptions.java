@@ -1,10 +1,8 @@
 package org.personalcontainers.cli.command;
 
-import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
 
 /** Factories for options and arguments, and the options that all commands share. */
 public final class CliOptions {
@@ -66,8 +64,12 @@ public final class CliOptions {
     }
   }
 
-  public static Optional<String> find(ParseResult args, String option) {
-    return Optional.ofNullable(args.matchedOptionValue(option, null));
+  public static <T> T parse(String text, Function<String, T> type, String hint) {
+    try {
+      return parse(text, type);
+    } catch (CliException invalid) {
+      throw invalid.withHint(hint);
+    }
   }
 
   public static OptionSpec noWait() {
@@ -104,9 +106,5 @@ public final class CliOptions {
         .paramLabel(label)
         .description(description)
         .build();
-  }
-
-  public static boolean isSet(ParseResult args, String option) {
-    return args.hasMatchedOption(option);
   }
 }

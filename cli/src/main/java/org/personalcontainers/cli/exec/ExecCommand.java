@@ -3,16 +3,11 @@ package org.personalcontainers.cli.exec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.ApiGetCommand;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -23,16 +18,15 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * {@code pcctl stack exec} and {@code pcctl app exec}.
  *
  * @param isApp whether the command takes no service name
  */
-public record ExecCommand(boolean isApp) implements CliCommand {
+public record ExecCommand(boolean isApp) {
+
   public static ExecCommand forStacks() {
     return new ExecCommand(false);
   }
@@ -50,118 +44,112 @@ public record ExecCommand(boolean isApp) implements CliCommand {
     return isApp ? 1 : 2;
   }
 
-  @Override
-  public CommandSpec spec() {
-    CommandSpec spec =
-        ApiGetCommand.helpPage(
-            synopsis(),
-            List.of(
-                "Works like docker exec, and exits with the exit code of the command.",
-                "Options must come before the name.",
-                "By default, the command runs in the running replica with the lowest number.",
-                "If pcctl ends first, the command receives SIGHUP.",
-                "--output applies only to --dry-run."),
-            isApp
-                ? List.of(
-                    "pcctl app exec -it podinfo sh",
-                    "pcctl app exec -i db psql -U postgres < dump.sql",
-                    "pcctl app exec db pg_dump -U postgres > dump.sql")
-                : List.of(
-                    "pcctl stack exec -it blog web sh",
-                    "pcctl stack exec --node pi2 -u root blog web ls -l /data",
-                    "pcctl stack exec blog db pg_dump -U postgres > dump.sql"));
-    spec.parser().stopAtPositional(true);
+  public CliCommand command() {
+    CliCommand command =
+        CliCommand.api(synopsis())
+            .description(
+                """
+            Works like docker exec, and exits with the exit code of the command. Options must come
+            before the name. By default, the command runs in the running replica with the lowest
+            number. If pcctl ends first, the command receives SIGHUP. --output applies only to
+            --dry-run.
+            """)
+            .examples(
+                isApp
+                    ? List.of(
+                        "pcctl app exec -it podinfo sh",
+                        "pcctl app exec -i db psql -U postgres < dump.sql",
+                        "pcctl app exec db pg_dump -U postgres > dump.sql")
+                    : List.of(
+                        "pcctl stack exec -it blog web sh",
+                        "pcctl stack exec --node pi2 -u root blog web ls -l /data",
+                        "pcctl stack exec blog db pg_dump -U postgres > dump.sql"));
+    command.spec().parser().stopAtPositional(true);
     if (isApp) {
-      spec.addPositional(CliOptions.positional(0, "1", "APP", "App name"));
+      command.argument("APP", "App name");
     } else {
-      spec.addPositional(CliOptions.positional(0, "1", "STACK", "Stack name"))
-          .addPositional(CliOptions.positional(1, "1", "SERVICE", "Service name"));
+      command.argument("STACK", "Stack name").argument("SERVICE", "Service name");
     }
-    return spec.addPositional(
-            CliOptions.positionals(commandIndex(), "COMMAND", "Program and its arguments"))
-        .addOption(CliOptions.flag("Send standard input to the command", "-i", "--interactive"))
-        .addOption(CliOptions.flag("Allocate a pseudo-terminal", "-t", "--tty"))
-        .addOption(CliOptions.value("USER[:GROUP]", "Run as this user", "-u", "--user"))
-        .addOption(CliOptions.value("DIR", "Working directory in the container", "-w", "--workdir"))
-        .addOption(
-            CliOptions.repeatable(
-                "NAME[=VALUE]",
-                "Set a variable; without a value, copy the local one",
-                "-e",
-                "--env"))
-        .addOption(
+    return command
+        .arguments("COMMAND", "Program and its arguments")
+        .flag("Send standard input to the command", "-i", "--interactive")
+        .flag("Allocate a pseudo-terminal", "-t", "--tty")
+        .option("USER[:GROUP]", "Run as this user", "-u", "--user")
+        .option("DIR", "Working directory in the container", "-w", "--workdir")
+        .repeatable(
+            "NAME[=VALUE]", "Set a variable; without a value, copy the local one", "-e", "--env")
+        .add(
             OptionSpec.builder("--replica", "--index")
                 .type(Integer.class)
                 .paramLabel("N")
                 .description("Use this replica")
                 .build())
-        .addOption(CliOptions.value("NODE", "Use a task on this node", "--node"))
-        .addOption(CliOptions.flag("Show the selected task without running anything", "--dry-run"));
+        .option("NODE", "Use a task on this node", "--node")
+        .flag("Show the selected task without running anything", "--dry-run")
+        .runs(this::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
+  private ExitCode run(Invocation cli) {
     ApiCall<ExecRequest, ExecEvent> call;
     try {
       call =
           ApiEndpoints.EXEC
-              .call(request(args, console))
-              .with(ApiParameters.STACK, new StackName(name(args, 0)));
+              .call(request(cli))
+              .with(ApiParameters.STACK, new StackName(name(cli, 0)));
     } catch (IllegalArgumentException e) {
       throw CliException.invalidInput(e.getMessage() + "\nUsage: " + synopsis());
     }
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      // Selects a reachable manager. The stream and the input must go to the same one.
-      var _ = client.send(ApiEndpoints.WHOAMI);
-      if (!CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        return new ExecClient(client, console, call).run();
-      }
-      client.stream(call.dryRun(), event -> printDryRun(event, OutputFormat.of(args), console));
-      return ExitCode.SUCCESS;
+    // Selects a reachable manager. The stream and the input must go to the same one.
+    var _ = cli.send(ApiEndpoints.WHOAMI);
+    if (!cli.isDryRun()) {
+      return new ExecClient(cli.client(), cli.console(), call).run();
     }
+    cli.client().stream(call.dryRun(), event -> printDryRun(event, cli));
+    return ExitCode.SUCCESS;
   }
 
-  private static boolean printDryRun(ExecEvent event, OutputFormat format, CliConsole console) {
-    if (format == OutputFormat.TABLE && event instanceof ExecEvent.Selected task) {
-      console.out().println("The command would run in task " + task.describe() + ".");
+  private static boolean printDryRun(ExecEvent event, Invocation cli) {
+    if (cli.printsTables() && event instanceof ExecEvent.Selected task) {
+      cli.out().println("The command would run in task " + task.describe() + ".");
     } else {
       new ResponseOutput<>(JsonCodec.of(ExecEvent.class), event, List.of())
-          .print(console.out(), format);
+          .print(cli.out(), cli.format());
     }
     return false;
   }
 
-  private ExecRequest request(ParseResult args, CliConsole console) {
-    boolean stdin = CliOptions.isSet(args, "-i");
-    boolean tty = CliOptions.isSet(args, "-t");
-    boolean isTerminal = tty && (console.environment().isInputTerminal() || console.isTerminal());
+  private ExecRequest request(Invocation cli) {
+    boolean stdin = cli.isSet("-i");
+    boolean tty = cli.isSet("-t");
+    boolean isTerminal =
+        tty && (cli.console().environment().isInputTerminal() || cli.console().isTerminal());
     if (stdin && tty && !isTerminal) {
       throw CliException.invalidInput(
           "the input device is not a TTY\nTo pipe input to the command, use -i without -t.");
     }
     return new ExecRequest(
-        isApp ? Optional.empty() : Optional.of(new ServiceName(name(args, 1))),
-        Optional.ofNullable(args.<Integer>matchedOptionValue("--replica", null)),
-        option(args, "--node").map(NodeName::new),
+        isApp ? Optional.empty() : Optional.of(new ServiceName(name(cli, 1))),
+        Optional.ofNullable(cli.args().<Integer>matchedOptionValue("--replica", null)),
+        option(cli, "--node").map(NodeName::new),
         new ExecRequest.Command(
-            command(args),
+            command(cli),
             stdin,
             tty,
             isTerminal ? LocalTerminal.size() : Optional.empty(),
-            option(args, "-u"),
-            option(args, "-w"),
-            variables(args, console.environment())));
+            option(cli, "-u"),
+            option(cli, "-w"),
+            variables(cli, cli.console().environment())));
   }
 
-  private static String name(ParseResult args, int index) {
-    String name = args.matchedPositionalValue(index, "");
+  private static String name(Invocation cli, int index) {
+    String name = cli.argument(index);
     rejectOption(name);
     return name;
   }
 
   /** Accepts "--" before the command, as kubectl does. */
-  private List<String> command(ParseResult args) {
-    List<String> all = List.of(args.matchedPositionalValue(commandIndex(), new String[0]));
+  private List<String> command(Invocation cli) {
+    List<String> all = List.of(cli.arguments(commandIndex()));
     if (all.getFirst().equals("--")) {
       return all.subList(1, all.size());
     }
@@ -176,14 +164,14 @@ public record ExecCommand(boolean isApp) implements CliCommand {
     }
   }
 
-  private static Optional<String> option(ParseResult args, String name) {
-    return Optional.of(args.matchedOptionValue(name, "")).filter(value -> !value.isEmpty());
+  private static Optional<String> option(Invocation cli, String name) {
+    return Optional.of(cli.option(name, "")).filter(value -> !value.isEmpty());
   }
 
   /** Like Docker, omits a variable that has no value and is not set locally. */
-  private static List<String> variables(ParseResult args, CliEnvironment environment) {
+  private static List<String> variables(Invocation cli, CliEnvironment environment) {
     List<String> variables = new ArrayList<>();
-    for (String variable : args.matchedOptionValue("-e", new String[0])) {
+    for (String variable : cli.option("-e", new String[0])) {
       if (variable.contains("=")) {
         variables.add(variable);
       } else {

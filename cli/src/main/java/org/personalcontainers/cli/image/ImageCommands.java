@@ -2,167 +2,128 @@ package org.personalcontainers.cli.image;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.personalcontainers.cli.change.ConfirmationPrompt;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.ApiGetCommand;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliOptions;
-import org.personalcontainers.cli.command.CommandGroup;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.command.Subcommand;
+import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.HumanDurations;
-import org.personalcontainers.cli.output.MessageOutput;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.ImageList;
-import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.json.JsonCodec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The {@code pcctl image} command group. */
-public final class ImageCommands implements CommandGroup {
-  @Override
-  public List<Subcommand<CliCommand>> commands() {
-    return List.of(
-        new Subcommand<>("push", "Send a local image to all nodes", new Push()),
-        new Subcommand<>("ls", "List the pushed images", new Ls()),
-        new Subcommand<>("prune", "Delete unused pushed images", new Prune()));
+public final class ImageCommands {
+
+  private ImageCommands() {}
+
+  public static CommandGroup group() {
+    return new CommandGroup()
+        .add("push", "Send a local image to all nodes", ImageCommands::pushCommand)
+        .add("ls", "List the pushed images", ImageCommands::listCommand)
+        .add("prune", "Delete unused pushed images", ImageCommands::pruneCommand);
   }
 
-  private static final class Push implements CliCommand {
-    @Override
-    public CommandSpec spec() {
-      return ApiGetCommand.helpPage(
-              "pcctl image push IMAGE [OPTIONS]",
-              List.of(
-                  "Sends the layers that the cluster lacks, and prints the name under which you can deploy the image. It needs Docker on this machine, and no registry."),
-              List.of("pcctl image push blog", "pcctl image push blog:1.2 --dry-run"))
-          .addOption(CliOptions.dryRun())
-          .addPositional(CliOptions.positional(0, "1", "IMAGE", "Name and tag of a local image"));
-    }
-
-    @Override
-    public ExitCode run(ParseResult args, CliConsole console) {
-      OutputFormat format = OutputFormat.of(args);
-      ImageReference local =
-          CliOptions.parse(args.matchedPositionalValue(0, ""), ImageReference::new);
-      try (ApiClient client = new EndpointResolver(console).manager(args)) {
-        // Without a tag, docker save would write all tags.
-        String name =
-            new ImageUploader(client, console)
-                .push(
-                    (local.digest().isPresent() ? local : local.withTag(local.tag())).value(),
-                    local.name().replaceFirst(".*/", ""),
-                    CliOptions.isSet(args, CliOptions.DRY_RUN))
-                .value();
-        MessageOutput.of("image", name, name).print(console.out(), format);
-        return ExitCode.SUCCESS;
-      }
-    }
+  private static CliCommand pushCommand() {
+    return CliCommand.api("pcctl image push IMAGE [OPTIONS]")
+        .description(
+            """
+            Sends the layers that the cluster lacks, and prints the name under which you can deploy
+            the image. It needs Docker on this machine, and no registry.
+            """)
+        .examples("pcctl image push blog", "pcctl image push blog:1.2 --dry-run")
+        .add(CliOptions.dryRun())
+        .argument("IMAGE", "Name and tag of a local image")
+        .runs(ImageCommands::push);
   }
 
-  private static final class Ls implements ApiGetCommand<ImageList> {
-    @Override
-    public CommandSpec spec() {
-      return ApiGetCommand.helpPage(
-          "pcctl image ls [--output FORMAT]",
-          List.of("An image is used if a stored revision of a stack names it."),
-          List.of("pcctl image ls", "pcctl image ls --output json"));
-    }
-
-    @Override
-    public ApiCall<NoBody, ImageList> request(ParseResult args) {
-      return ApiEndpoints.LIST_IMAGES.call();
-    }
-
-    @Override
-    public List<TextTable> tables(ImageList list) {
-      List<List<String>> rows = new ArrayList<>();
-      rows.add(List.of("IMAGE", "SIZE", "AGE", "USED", "NODES"));
-      for (ImageList.Image image : list.distinct()) {
-        rows.add(
-            List.of(
-                image.name().value(),
-                ByteSizes.format(image.bytes()),
-                HumanDurations.format(Duration.between(image.pushedAt(), Instant.now()).abs()),
-                list.used().contains(image.name()) ? "yes" : "no",
-                list.nodes().keySet().stream()
-                    .map(
-                        node ->
-                            node
-                                + list.find(node, image.name())
-                                    .map(Ls::remark)
-                                    .orElse(" (Missing)"))
-                    .collect(Collectors.joining(", "))));
-      }
-      return List.of(
-          new TextTable(rows),
-          new TextTable(
-              list.nodes().entrySet().stream()
-                  .flatMap(
-                      node ->
-                          node
-                              .getValue()
-                              .error()
-                              .map(error -> List.of(node.getKey() + ": " + error))
-                              .stream())
-                  .toList()));
-    }
-
-    private static String remark(ImageList.Image image) {
-      return image.state() == ImageList.State.LOADED
-          ? ""
-          : " (" + image.error().orElse(StateLabels.ofConstant(image.state().name())) + ")";
-    }
+  private static ExitCode push(Invocation cli) {
+    ImageReference local = CliOptions.parse(cli.argument(0), ImageReference::new);
+    // Without a tag, docker save would write all tags.
+    String name =
+        new ImageUploader(cli.client(), cli.console())
+            .push(
+                (local.digest().isPresent() ? local : local.withTag(local.tag())).value(),
+                local.name().replaceFirst(".*/", ""),
+                cli.isDryRun())
+            .value();
+    return cli.printMessage("image", name, name);
   }
 
-  private static final class Prune implements CliCommand {
-    @Override
-    public CommandSpec spec() {
-      return ApiGetCommand.helpPage(
-              "pcctl image prune [OPTIONS]",
-              List.of(
-                  "Keeps the images of stored revisions, and those of the last hour. An older backup of a stack can need a deleted image, which is then only in the backups of the cluster."),
-              List.of("pcctl image prune --dry-run", "pcctl image prune"))
-          .addOption(CliOptions.dryRun())
-          .addOption(CliOptions.yes());
-    }
+  private static CliCommand listCommand() {
+    return CliCommand.api("pcctl image ls [--output FORMAT]")
+        .description("An image is used if a stored revision of a stack names it.")
+        .examples("pcctl image ls", "pcctl image ls --output json")
+        .runs(ImageCommands::list);
+  }
 
-    @Override
-    public ExitCode run(ParseResult args, CliConsole console) {
-      OutputFormat format = OutputFormat.of(args);
-      try (ApiClient client = new EndpointResolver(console).manager(args)) {
-        ImageList.Pruned plan = client.send(ApiEndpoints.PRUNE_IMAGES.call().dryRun());
-        new ResponseOutput<>(
-                JsonCodec.of(ImageList.Pruned.class),
-                plan,
-                List.of(
-                    new TextTable(plan.images().stream().map(it -> List.of(it.value())).toList())))
-            .print(console.out(), format);
-        if (plan.images().isEmpty()) {
-          console.err().println("No image can be deleted.");
-        } else if (!CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-          if (ConfirmationPrompt.confirm(
-                  "Delete these images in cluster " + client.cluster() + "?", args, console)
-              == ConfirmationPrompt.Choice.NO) {
-            return ExitCode.FAILURE;
-          }
-          client.send(ApiEndpoints.PRUNE_IMAGES);
-        }
-        return ExitCode.SUCCESS;
-      }
+  private static ExitCode list(Invocation cli) {
+    ImageList list = cli.send(ApiEndpoints.LIST_IMAGES);
+    var rows = TextTable.builder("IMAGE", "SIZE", "AGE", "USED", "NODES");
+    for (ImageList.Image image : list.distinct()) {
+      rows.add(
+          image.name().value(),
+          ByteSizes.format(image.bytes()),
+          HumanDurations.format(Duration.between(image.pushedAt(), Instant.now()).abs()),
+          list.used().contains(image.name()) ? "yes" : "no",
+          list.nodes().keySet().stream()
+              .map(
+                  node ->
+                      node
+                          + list.find(node, image.name())
+                              .map(ImageCommands::remark)
+                              .orElse(" (Missing)"))
+              .collect(Collectors.joining(", ")));
     }
+    return cli.print(
+        list,
+        rows.build(),
+        new TextTable(
+            list.nodes().entrySet().stream()
+                .flatMap(
+                    node ->
+                        node
+                            .getValue()
+                            .error()
+                            .map(error -> List.of(node.getKey() + ": " + error))
+                            .stream())
+                .toList()));
+  }
+
+  private static String remark(ImageList.Image image) {
+    return image.state() == ImageList.State.LOADED
+        ? ""
+        : " (" + image.error().orElse(StateLabels.ofConstant(image.state().name())) + ")";
+  }
+
+  private static CliCommand pruneCommand() {
+    return CliCommand.api("pcctl image prune [OPTIONS]")
+        .description(
+            """
+            Keeps the images of stored revisions, and those of the last hour. An older backup of a
+            stack can need a deleted image, which is then only in the backups of the cluster.
+            """)
+        .examples("pcctl image prune --dry-run", "pcctl image prune")
+        .add(CliOptions.dryRun(), CliOptions.yes())
+        .runs(ImageCommands::prune);
+  }
+
+  private static ExitCode prune(Invocation cli) {
+    ImageList.Pruned plan = cli.send(ApiEndpoints.PRUNE_IMAGES.call().dryRun());
+    cli.print(plan, new TextTable(plan.images().stream().map(it -> List.of(it.value())).toList()));
+    if (plan.images().isEmpty()) {
+      cli.err().println("No image can be deleted.");
+    } else if (!cli.isDryRun()) {
+      if (!cli.confirm("Delete these images in cluster " + cli.client().cluster() + "?")) {
+        return ExitCode.FAILURE;
+      }
+      cli.send(ApiEndpoints.PRUNE_IMAGES);
+    }
+    return ExitCode.SUCCESS;
   }
 }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.CliException;
-import picocli.CommandLine.ParseResult;
 
 /** Where a new node gets the packages. */
 sealed interface PackageSource {
@@ -52,12 +52,12 @@ sealed interface PackageSource {
   }
 
   /** The launcher of a release sets PCCTL_REPOSITORY, and that of a checkout PCCTL_CHECKOUT. */
-  static PackageSource of(ParseResult args, CliEnvironment environment) {
-    if (args.hasMatchedOption(PACKAGES)) {
-      Path directory = Path.of(args.matchedOptionValue(PACKAGES, ""));
+  static PackageSource of(Invocation cli, CliEnvironment environment) {
+    if (cli.isSet(PACKAGES)) {
+      Path directory = Path.of(cli.option(PACKAGES, ""));
       return findFiles(List.of(directory), directory, "Put the three .deb files there.");
     }
-    return repository(args, environment)
+    return repository(cli, environment)
         .<PackageSource>map(repository -> repository)
         .or(() -> environment.variable("PCCTL_CHECKOUT").map(Path::of).map(PackageSource::built))
         .orElseThrow(
@@ -68,11 +68,9 @@ sealed interface PackageSource {
                         + " repository (--repository URL)."));
   }
 
-  static Optional<Repository> repository(ParseResult args, CliEnvironment environment) {
-    Optional<String> key =
-        Optional.<String>ofNullable(args.matchedOptionValue(REPOSITORY_KEY, null))
-            .map(PackageSource::readKey);
-    return Optional.<String>ofNullable(args.matchedOptionValue(REPOSITORY, null))
+  static Optional<Repository> repository(Invocation cli, CliEnvironment environment) {
+    Optional<String> key = cli.option(REPOSITORY_KEY).map(PackageSource::readKey);
+    return cli.option(REPOSITORY)
         .or(() -> environment.variable("PCCTL_REPOSITORY"))
         .map(url -> new Repository(url, key));
   }

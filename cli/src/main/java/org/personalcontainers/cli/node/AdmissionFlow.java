@@ -1,19 +1,14 @@
 package org.personalcontainers.cli.node;
 
-import java.io.PrintStream;
-import java.util.List;
 import org.personalcontainers.cli.change.ApprovalPrompt;
-import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.client.UnreachableRetry;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
@@ -23,8 +18,6 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.json.JsonCodec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Shows the key of a pending node, asks the user for confirmation and admits the node with exactly
@@ -47,40 +40,35 @@ record AdmissionFlow(
     REQUEST_APPROVALS
   }
 
-  ExitCode run(ParseResult args, CliConsole console) {
-    ApiCall<NoBody, NoBody> request = NodeChangeRunner.call(endpoint, args);
-    OutputFormat format = OutputFormat.of(args);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      NodeList.PendingNode pendingNode =
-          findPendingNode(client, args.matchedPositionalValue(0, ""));
-      if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        print(pendingNode, describe(pendingNode), console.out(), format);
-        return ExitCode.SUCCESS;
-      }
-      // The user must see the key before confirming, even if standard output is redirected.
-      (format == OutputFormat.TABLE ? console.out() : console.err()).println(describe(pendingNode));
-      if (ConfirmationPrompt.confirm(question.formatted(client.cluster()), args, console)
-          == ConfirmationPrompt.Choice.NO) {
-        return ExitCode.FAILURE;
-      }
-      ExitCode watchResult;
-      try (ReconcileProgressWatcher watch = new ReconcileProgressWatcher(client, console, format)) {
-        client.send(request.with(ApiParameters.FINGERPRINT, pendingNode.fingerprint()));
-        print(pendingNode, pendingNode.name() + " " + successMessage, console.out(), format);
-        if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
-          return finishWithoutWaiting(client, console);
-        }
-        // The node is admitted, even if other work is pending or blocked.
-        watchResult = watch.awaitBriefly(UnreachableRetry.call(console, () -> revision(client)));
-      }
-      return switch (followUp) {
-        case WATCH -> offerReplication(client, console);
-        case REQUEST_APPROVALS ->
-            new ReplacementApprovalPrompt(
-                    pendingNode.name(), new ApprovalPrompt(client, args, console), format)
-                .resolve(watchResult);
-      };
+  ExitCode run(Invocation cli) {
+    ApiCall<NoBody, NoBody> request = NodeCommands.call(endpoint, cli);
+    NodeList.PendingNode pendingNode = findPendingNode(cli.client(), cli.argument(0));
+    if (cli.isDryRun()) {
+      return cli.print(pendingNode, TextTable.ofRow(describe(pendingNode)));
     }
+    // The user must see the key before confirming, even if standard output is redirected.
+    (cli.printsTables() ? cli.out() : cli.err()).println(describe(pendingNode));
+    if (!cli.confirm(question.formatted(cli.client().cluster()))) {
+      return ExitCode.FAILURE;
+    }
+    ExitCode watchResult;
+    try (ReconcileProgressWatcher watch =
+        new ReconcileProgressWatcher(cli.client(), cli.console(), cli.format())) {
+      cli.send(request.with(ApiParameters.FINGERPRINT, pendingNode.fingerprint()));
+      cli.print(pendingNode, TextTable.ofRow(pendingNode.name() + " " + successMessage));
+      if (cli.isSet(CliOptions.NO_WAIT)) {
+        return finishWithoutWaiting(cli.client(), cli.console());
+      }
+      // The node is admitted, even if other work is pending or blocked.
+      watchResult =
+          watch.awaitBriefly(UnreachableRetry.call(cli.console(), () -> revision(cli.client())));
+    }
+    return switch (followUp) {
+      case WATCH -> offerReplication(cli.client(), cli.console());
+      case REQUEST_APPROVALS ->
+          new ReplacementApprovalPrompt(pendingNode.name(), new ApprovalPrompt(cli), cli.format())
+              .resolve(watchResult);
+    };
   }
 
   /** The health checks give this advice from the third node on. */
@@ -119,13 +107,6 @@ record AdmissionFlow(
             pendingNode.address(),
             pendingNode.fingerprint(),
             pendingNode.reason());
-  }
-
-  private static void print(
-      NodeList.PendingNode pendingNode, String message, PrintStream out, OutputFormat format) {
-    List<TextTable> tables = List.of(new TextTable(List.of(List.of(message))));
-    new ResponseOutput<>(JsonCodec.of(NodeList.PendingNode.class), pendingNode, tables)
-        .print(out, format);
   }
 
   private static NodeList.PendingNode findPendingNode(ApiClient client, String name) {

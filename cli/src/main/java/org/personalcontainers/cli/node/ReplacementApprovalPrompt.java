@@ -37,15 +37,15 @@ record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, Output
   }
 
   private void warn(String message) {
-    approvals.console().warn(message);
+    approvals.cli().console().warn(message);
   }
 
   private String withContext(String command) {
-    return approvals.client().withContext(command);
+    return approvals.cli().client().withContext(command);
   }
 
   private List<ApprovalList.Approval> pendingApprovals() {
-    return UnreachableRetry.call(approvals.console(), approvals::list).stream()
+    return UnreachableRetry.call(approvals.cli().console(), approvals::list).stream()
         .filter(approval -> approval.state() == ApprovalList.State.PENDING)
         .filter(approval -> approval.affectedNodes().contains(node))
         .toList();
@@ -57,7 +57,7 @@ record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, Output
    * several seconds.
    */
   private boolean approveAll(List<ApprovalList.Approval> pending) {
-    if (CliOptions.isSet(approvals.args(), CliOptions.YES)) {
+    if (approvals.cli().isSet(CliOptions.YES)) {
       return false;
     }
     List<ApprovalList.Approval> confirmed = pending.stream().filter(approvals::confirm).toList();
@@ -90,7 +90,7 @@ record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, Output
 
   private ExitCode watch() {
     try (ReconcileProgressWatcher watch =
-        new ReconcileProgressWatcher(approvals.client(), approvals.console(), format)) {
+        new ReconcileProgressWatcher(approvals.cli().client(), approvals.cli().console(), format)) {
       return watch.awaitBriefly(0); // an approval creates no revision
     }
   }

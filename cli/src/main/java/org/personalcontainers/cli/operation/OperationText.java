@@ -4,17 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.output.HumanDurations;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.Operation;
-import picocli.CommandLine.ParseResult;
 
 /** Formats operations for the terminal. */
 final class OperationText {
@@ -63,9 +59,8 @@ final class OperationText {
   }
 
   /** Prints the text, or the operation as JSON or YAML. */
-  static void print(OperationList.Item item, String text, ParseResult args, CliConsole console) {
-    TextTable table = new TextTable(List.of(List.of(text)));
-    new ResponseOutput<>(JsonCodec.of(OperationList.Item.class), item, List.of(table))
-        .print(console.out(), OutputFormat.of(args));
+  static void print(OperationList.Item item, String text, Invocation cli) {
+    TextTable table = TextTable.ofRow(text);
+    cli.print(item, table);
   }
 }

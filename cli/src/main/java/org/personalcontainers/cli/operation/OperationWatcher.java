@@ -9,28 +9,23 @@ import org.personalcontainers.cli.change.ApprovalPrompt;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.LongPoller;
 import org.personalcontainers.cli.change.ProgressDisplay;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.PlanResponse;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Shows the progress of an operation until it ends, and prompts for its approvals or grants them
  * with {@code --yes}. If the user interrupts it, the operation continues.
  */
-public record OperationWatcher(ApiClient client, ParseResult args, CliConsole console) {
+public record OperationWatcher(Invocation cli) {
   private static final Duration LONG_POLL = Duration.ofSeconds(5);
   private static final Duration REBOOT_TIME = Duration.ofMinutes(15);
 
@@ -51,7 +46,7 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
   public ExitCode watchAll(List<OperationList.Item> operations, boolean confirmed) {
     List<OperationList.Item> results = new ArrayList<>();
     for (OperationList.Item each : operations) {
-      boolean waits = !CliOptions.isSet(args, CliOptions.NO_WAIT);
+      boolean waits = !cli.isSet(CliOptions.NO_WAIT);
       OperationList.Item last =
           waits
               ? follow(
@@ -59,18 +54,16 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
                   approval -> confirmed && approval.operation().equals(Optional.of(each.id())))
               : each;
       results.add(last);
-      if (OutputFormat.of(args) == OutputFormat.TABLE) {
+      if (cli.printsTables()) {
         OperationText.print(
             last,
             waits ? OperationText.result(last) : OperationText.name(last) + " has started.",
-            args,
-            console);
+            cli);
       }
     }
-    new ResponseOutput<>(JsonCodec.of(OperationList.class), new OperationList(results), List.of())
-        .print(console.out(), OutputFormat.of(args));
+    cli.print(new OperationList(results));
     return results.stream()
-        .filter(_ -> !CliOptions.isSet(args, CliOptions.NO_WAIT))
+        .filter(_ -> !cli.isSet(CliOptions.NO_WAIT))
         .map(OperationWatcher::exitCode)
         .filter(code -> code != ExitCode.SUCCESS)
         .findFirst()
@@ -78,7 +71,7 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
   }
 
   private ExitCode report(OperationList.Item last) {
-    OperationText.print(last, OperationText.result(last), args, console);
+    OperationText.print(last, OperationText.result(last), cli);
     return exitCode(last);
   }
 
@@ -88,13 +81,13 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
   }
 
   private OperationList.Item follow(OperationId id, Predicate<ApprovalList.Approval> confirmed) {
-    ProgressDisplay progress = new ProgressDisplay(console, OutputFormat.of(args));
+    ProgressDisplay progress = new ProgressDisplay(cli.console(), cli.format());
     String resumeHint =
         "The operation continues in the background. To resume watching, run: "
-            + client.withContext("pcctl operation show " + id + " --watch");
+            + cli.client().withContext("pcctl operation show " + id + " --watch");
     LongPoller<OperationList.Item> poller =
         new LongPoller<>(
-            client,
+            cli.client(),
             ApiEndpoints.GET_OPERATION.with(ApiParameters.OPERATION, id),
             progress,
             resumeHint);
@@ -105,7 +98,8 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
         boolean unchanged = item.hash().equals(hash);
         hash = item.hash();
         if (item.kind() == OperationList.Kind.MAINTAIN_NODES) {
-          poller = new LongPoller<>(client, poller.request(), progress, resumeHint, REBOOT_TIME);
+          poller =
+              new LongPoller<>(cli.client(), poller.request(), progress, resumeHint, REBOOT_TIME);
         }
         if (item.state() != Operation.State.RUNNING) {
           progress.show(List.of());
@@ -133,11 +127,11 @@ public record OperationWatcher(ApiClient client, ParseResult args, CliConsole co
     if (needed.isEmpty()) {
       return true;
     }
-    if (!console.isTerminal() && !CliOptions.isSet(args, CliOptions.YES)) {
+    if (!cli.console().isTerminal() && !cli.isSet(CliOptions.YES)) {
       progress.show(OperationText.progress(item));
       return false;
     }
-    ApprovalPrompt prompt = new ApprovalPrompt(client, args, console);
+    ApprovalPrompt prompt = new ApprovalPrompt(cli);
     for (ApprovalList.Approval approval : prompt.list()) {
       if (needed.contains(approval.id()) && approval.state() == ApprovalList.State.PENDING) {
         progress.show(List.of());

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,7 +25,7 @@ public final class BackupTables {
 
   public static TextTable backups(List<BackupList.Item> backups, boolean withCluster) {
     int columns = withCluster ? 7 : 6;
-    List<List<String>> rows = new ArrayList<>();
+    var rows = TextTable.builder();
     rows.add(
         List.of("BACKUP", "STACK", "TIME", "REASON", "REVISION", "SIZE", "CLUSTER")
             .subList(0, columns));
@@ -49,7 +48,7 @@ public final class BackupTables {
                   backup.cluster())
               .subList(0, columns));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   public static String name(Optional<StackName> stack) {
@@ -58,7 +57,7 @@ public final class BackupTables {
 
   public static TextTable results(BackupStatus status, boolean withData) {
     int columns = withData ? 5 : 4;
-    List<List<String>> rows = new ArrayList<>();
+    var rows = TextTable.builder();
     rows.add(
         List.of("STACK", "LAST BACKUP", "SIZE", "LAST PROVEN RESTORE", "DATA").subList(0, columns));
     for (BackupStatus.Target target : status.targets()) {
@@ -73,7 +72,7 @@ public final class BackupTables {
                       : String.join(", ", target.data()))
               .subList(0, columns));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   private static String result(BackupStatus.Result result) {

@@ -1,8 +1,6 @@
 package org.personalcontainers.cli.output;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.HealthReport;
 
@@ -12,21 +10,20 @@ public final class FindingLines {
 
   /** Returns one line for each finding, followed by its indented remedy. */
   public static TextTable table(HealthReport report) {
-    List<List<String>> rows = new ArrayList<>();
+    var rows = TextTable.builder();
     for (Finding finding : report.findings()) {
       rows.add(
-          List.of(
-              "%s: %s: %s (%s, for %s%s)"
-                  .formatted(
-                      StateLabels.inWords(finding.severity().name()),
-                      finding.code(),
-                      finding.message(),
-                      finding.subject(),
-                      duration(Duration.between(finding.since(), report.time())),
-                      finding.confirmed() ? "" : ", unconfirmed")));
-      finding.remedy().lines().forEach(line -> rows.add(List.of("  " + line)));
+          "%s: %s: %s (%s, for %s%s)"
+              .formatted(
+                  StateLabels.inWords(finding.severity().name()),
+                  finding.code(),
+                  finding.message(),
+                  finding.subject(),
+                  duration(Duration.between(finding.since(), report.time())),
+                  finding.confirmed() ? "" : ", unconfirmed"));
+      finding.remedy().lines().forEach(line -> rows.add("  " + line));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   /** Omits the seconds after the first minute. */

@@ -1,6 +1,8 @@
 package org.personalcontainers.cli.output;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,5 +48,10 @@ public final class StateLabels {
             age ->
                 " (as of " + HumanDurations.format(Duration.ofSeconds(Math.max(1, age))) + " ago)")
         .orElse("");
+  }
+
+  /** Formats a time in UTC, without fractions of a second. */
+  public static String time(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

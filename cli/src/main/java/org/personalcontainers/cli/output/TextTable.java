@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.output;
 
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -12,6 +13,18 @@ public record TextTable(List<List<String>> rows) {
 
   public TextTable {
     rows = rows.stream().map(List::copyOf).toList();
+  }
+
+  public static TextTable ofRow(String... cells) {
+    return new TextTable(List.of(List.of(cells)));
+  }
+
+  public static Builder builder(String... headings) {
+    Builder builder = new Builder();
+    if (headings.length > 0) {
+      builder.add(headings);
+    }
+    return builder;
   }
 
   public void print(PrintStream out) {
@@ -44,5 +57,22 @@ public record TextTable(List<List<String>> rows) {
 
   private static int length(String cell) {
     return cell.codePointCount(0, cell.length());
+  }
+
+  /** Collects the rows of a table. */
+  public static final class Builder {
+    private final List<List<String>> rows = new ArrayList<>();
+
+    public void add(String... cells) {
+      add(List.of(cells));
+    }
+
+    public void add(List<String> cells) {
+      rows.add(cells);
+    }
+
+    public TextTable build() {
+      return new TextTable(rows);
+    }
   }
 }

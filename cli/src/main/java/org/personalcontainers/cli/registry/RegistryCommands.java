@@ -1,44 +1,166 @@
 package org.personalcontainers.cli.registry;
 
-import java.util.List;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
+import org.personalcontainers.cli.client.Invocation;
+import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
-import org.personalcontainers.cli.command.CommandGroup;
-import org.personalcontainers.cli.command.Subcommand;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.command.PasswordPrompt;
+import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.output.StateLabels;
+import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.RegistryList;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.spec.InvalidValueException;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The {@code pcctl registry} command group. */
-public final class RegistryCommands implements CommandGroup {
-  @Override
-  public List<Subcommand<CliCommand>> commands() {
-    return List.of(
-        new Subcommand<>("login", "Log the cluster in to a registry", new RegistryLoginCommand()),
-        new Subcommand<>("ls", "List registry logins", new RegistryListCommand()),
-        new Subcommand<>(
-            "logout", "Log the cluster out of a registry", new RegistryLogoutCommand()));
+public final class RegistryCommands {
+  private static final String USERNAME = "--username";
+  private static final String PASSWORD_STDIN = "--password-stdin";
+
+  /** More than the manager accepts. */
+  private static final int MAX_PASSWORD_BYTES = 64 * 1024;
+
+  private RegistryCommands() {}
+
+  public static CommandGroup group() {
+    return new CommandGroup()
+        .add("login", "Log the cluster in to a registry", RegistryCommands::loginCommand)
+        .add("ls", "List registry logins", RegistryCommands::listCommand)
+        .add("logout", "Log the cluster out of a registry", RegistryCommands::logoutCommand);
   }
 
   /** Adds the arguments that login and logout share. */
-  static CommandSpec addArguments(CommandSpec spec) {
-    return spec.addOption(CliOptions.dryRun())
-        .addOption(OutputFormat.option())
-        .addOption(EndpointResolver.option())
-        .addPositional(
-            CliOptions.positional(
-                0, "0..1", "REGISTRY", "Host name and port (default: docker.io)"));
+  private static CliCommand addArguments(CliCommand command) {
+    return command
+        .add(CliOptions.dryRun(), OutputFormat.option(), EndpointResolver.option())
+        .optionalArgument("REGISTRY", "Host name and port (default: docker.io)");
   }
 
-  static RegistryHost registry(ParseResult args) {
+  private static RegistryHost registry(Invocation cli) {
     try {
-      return RegistryHost.parse(args.matchedPositionalValue(0, RegistryHost.DOCKER_HUB.value()));
+      return RegistryHost.parse(cli.findArgument(0).orElse(RegistryHost.DOCKER_HUB.value()));
     } catch (InvalidValueException e) {
       throw CliException.invalidInput(e.problem()).withHint(e.remedy());
     }
+  }
+
+  private static CliCommand loginCommand() {
+    return CliCommand.of("pcctl registry login [REGISTRY] [OPTIONS]")
+        .description(
+            """
+            Verifies the credentials and stores them encrypted. All nodes then use them to pull
+            images. Existing services get them too, without a restart. Run it again to change the
+            password. Every deployer can run the images that this login can read, so prefer a
+            read-only token.
+            """)
+        .examples(
+            "pcctl registry login",
+            "pcctl registry login registry.example.org:5000 --username ci",
+            "echo \"$TOKEN\" | pcctl registry login ghcr.io -u anna --password-stdin")
+        .option("NAME", "User name", "-u", USERNAME)
+        .flag("Read the password or token from standard input", PASSWORD_STDIN)
+        .with(RegistryCommands::addArguments)
+        .runs(RegistryCommands::login);
+  }
+
+  private static ExitCode login(Invocation cli) {
+    RegistryHost registry = registry(cli);
+    boolean dryRun = cli.isDryRun();
+    // Fails before the password prompt if there is no cluster.
+    ApiClient client = cli.client();
+    var request =
+        ApiEndpoints.REGISTRY_LOGIN
+            .call(readLogin(registry, cli))
+            .with(ApiParameters.REGISTRY, registry);
+    client.send(dryRun ? request.dryRun() : request);
+    String message =
+        dryRun
+            ? "The credentials for " + registry + " are valid. Nothing was stored."
+            : "Logged in to " + registry + ".";
+    return cli.printMessage("registry", registry.value(), message);
+  }
+
+  private static RegistryList.LoginRequest readLogin(RegistryHost registry, Invocation cli) {
+    Optional<String> username = cli.option(USERNAME);
+    if (cli.isSet(PASSWORD_STDIN)) {
+      return new RegistryList.LoginRequest(
+          username.orElseThrow(
+              () -> CliException.invalidInput(PASSWORD_STDIN + " requires " + USERNAME)),
+          readStdin(cli.console()));
+    }
+    if (!PasswordPrompt.isInteractive(cli.console())) {
+      throw CliException.invalidInput("cannot prompt for the password without a terminal")
+          .withHint("use " + USERNAME + " and " + PASSWORD_STDIN);
+    }
+    return new RegistryList.LoginRequest(
+        username.orElseGet(() -> promptUsername(registry, cli.console())),
+        PasswordPrompt.read("Password or token: ", cli.console()));
+  }
+
+  private static String promptUsername(RegistryHost registry, CliConsole console) {
+    console.err().print("Username for " + registry + ": ");
+    console.err().flush();
+    return console.readLine().orElse("").strip();
+  }
+
+  /** Drops a final line break, like Docker. */
+  private static String readStdin(CliConsole console) {
+    try {
+      return new String(console.in().readNBytes(MAX_PASSWORD_BYTES), StandardCharsets.UTF_8)
+          .replaceFirst("\\r?\\n\\z", "");
+    } catch (IOException e) {
+      throw CliException.failed("cannot read standard input: " + e.getMessage());
+    }
+  }
+
+  private static CliCommand listCommand() {
+    return CliCommand.api("pcctl registry ls [--output FORMAT]")
+        .description("Passwords are never displayed.")
+        .examples("pcctl registry ls", "pcctl registry ls --output json")
+        .runs(RegistryCommands::list);
+  }
+
+  private static ExitCode list(Invocation cli) {
+    RegistryList response = cli.send(ApiEndpoints.LIST_REGISTRIES);
+    var rows = TextTable.builder("REGISTRY", "USERNAME", "UPDATED", "UPDATED BY");
+    for (RegistryList.Registry registry : response.registries()) {
+      rows.add(
+          registry.host().value(),
+          registry.username(),
+          StateLabels.time(registry.at()),
+          registry.by());
+    }
+    return cli.print(response, rows.build());
+  }
+
+  private static CliCommand logoutCommand() {
+    return CliCommand.of("pcctl registry logout [REGISTRY] [OPTIONS]")
+        .description(
+            """
+            Removes the credentials from the cluster and its services. Containers keep running, but
+            a node that does not have a private image can no longer start it.
+            """)
+        .examples("pcctl registry logout ghcr.io", "pcctl registry logout --dry-run")
+        .with(RegistryCommands::addArguments)
+        .runs(RegistryCommands::logout);
+  }
+
+  private static ExitCode logout(Invocation cli) {
+    RegistryHost registry = registry(cli);
+    boolean dryRun = cli.isDryRun();
+    var request = ApiEndpoints.REGISTRY_LOGOUT.with(ApiParameters.REGISTRY, registry);
+    cli.sendOrPreview(request);
+    String message = (dryRun ? "Would log out of " : "Logged out of ") + registry + ".";
+    return cli.printMessage("registry", registry.value(), message);
   }
 }

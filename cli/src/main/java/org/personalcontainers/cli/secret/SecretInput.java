@@ -9,13 +9,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Optional;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.PasswordPrompt;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.core.api.SetSecretRequest;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Reads the value of a secret from a file, standard input or a prompt. It never comes from an
@@ -32,29 +31,30 @@ final class SecretInput {
 
   private SecretInput() {}
 
-  static CommandSpec addOptions(CommandSpec spec) {
-    return spec.addOption(CliOptions.value("FILE", "Read the exact value from a file", FROM_FILE))
-        .addOption(CliOptions.flag("Generate a random value of 43 characters", RANDOM));
+  static CliCommand addOptions(CliCommand command) {
+    return command
+        .option("FILE", "Read the exact value from a file", FROM_FILE)
+        .flag("Generate a random value of 43 characters", RANDOM);
   }
 
-  static SetSecretRequest readRequest(String name, ParseResult args, CliConsole console) {
-    return new SetSecretRequest(Base64.getEncoder().encodeToString(readValue(name, args, console)));
+  static SetSecretRequest readRequest(String name, Invocation cli) {
+    return new SetSecretRequest(Base64.getEncoder().encodeToString(readValue(name, cli)));
   }
 
-  static boolean isRandom(ParseResult args) {
-    return CliOptions.isSet(args, RANDOM);
+  static boolean isRandom(Invocation cli) {
+    return cli.isSet(RANDOM);
   }
 
-  private static byte[] readValue(String name, ParseResult args, CliConsole console) {
-    Optional<String> file = Optional.ofNullable(args.matchedOptionValue(FROM_FILE, null));
-    if (isRandom(args)) {
+  private static byte[] readValue(String name, Invocation cli) {
+    Optional<String> file = cli.option(FROM_FILE);
+    if (isRandom(cli)) {
       if (file.isPresent()) {
         throw CliException.invalidInput(
             "conflicting options: " + RANDOM + " and " + FROM_FILE + " cannot be used together");
       }
       return random();
     }
-    return file.isPresent() ? readFile(file.get()) : readInput(name, console);
+    return file.isPresent() ? readFile(file.get()) : readInput(name, cli.console());
   }
 
   private static byte[] random() {

@@ -2,6 +2,7 @@ package org.personalcontainers.cli.stack;
 
 import java.util.Optional;
 import org.personalcontainers.cli.client.ApiClient;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
@@ -16,7 +17,6 @@ import org.personalcontainers.core.spec.tree.YamlScalars;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.spec.yaml.IngressEditor;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Prompts for the ACME email address when the ingress stack is deployed, and saves it in
@@ -26,11 +26,12 @@ record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
   private static final String PROMPT =
       "Email address for ordering certificates (leave empty to skip)";
 
-  static void prompt(StackName stack, ApiClient client, ParseResult args, CliConsole console) {
-    boolean interactive =
-        !CliOptions.isSet(args, CliOptions.YES) && !CliOptions.isSet(args, CliOptions.DRY_RUN);
-    if (StackCatalogue.INGRESS_STACKS.contains(stack) && console.isTerminal() && interactive) {
-      new AcmeEmailPrompt(stack, client, console).prompt();
+  static void prompt(StackName stack, Invocation cli) {
+    boolean interactive = !cli.isSet(CliOptions.YES) && !cli.isDryRun();
+    if (StackCatalogue.INGRESS_STACKS.contains(stack)
+        && cli.console().isTerminal()
+        && interactive) {
+      new AcmeEmailPrompt(stack, cli.client(), cli.console()).prompt();
     }
   }
 

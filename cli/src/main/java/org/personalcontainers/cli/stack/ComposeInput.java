@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.Catalogue;
@@ -23,7 +24,6 @@ import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
-import picocli.CommandLine.ParseResult;
 
 /**
  * A compose file and the directory that contains it.
@@ -62,16 +62,14 @@ public record ComposeInput(
    * Reads the first argument, which can also name an entry that was added to the cluster's
    * catalogue.
    */
-  static ComposeInput of(ParseResult args, CliConsole console) {
-    String source = args.matchedPositionalValue(0, ".");
+  static ComposeInput of(Invocation cli) {
+    String source = cli.findArgument(0).orElse(".");
     return InvalidValueException.ifValid(() -> new StackName(source))
         .filter(_ -> !Files.exists(Path.of(source)) && !StackCatalogue.contains(source))
         .flatMap(
             name ->
                 StackCatalogueCommand.query(
-                    ApiEndpoints.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name),
-                    args,
-                    console))
+                    ApiEndpoints.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
         .map(
             entry ->
                 new ComposeInput(
@@ -80,7 +78,7 @@ public record ComposeInput(
                     Optional.empty(),
                     Optional.of(source),
                     entry::file))
-        .orElseGet(() -> of(source, console.in()));
+        .orElseGet(() -> of(source, cli.console().in()));
   }
 
   static ComposeInput of(String source, InputStream standardInput) {
@@ -202,12 +200,7 @@ public record ComposeInput(
                 () ->
                     CliException.invalidInput(
                         "a stack name is required\nSpecify one with --name NAME"));
-    try {
-      return new StackName(text);
-    } catch (IllegalArgumentException invalid) {
-      throw CliException.invalidInput(
-          invalid.getMessage() + "\nSpecify another name with --name NAME");
-    }
+    return CliOptions.parse(text, StackName::new, "Specify another name with --name NAME");
   }
 
   String text() {

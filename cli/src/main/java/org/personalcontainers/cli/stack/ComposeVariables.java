@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
-import picocli.CommandLine.ParseResult;
 
 /** Collects the values of compose variables from the command line and from env files. */
 final class ComposeVariables {
@@ -24,12 +23,13 @@ final class ComposeVariables {
    * Later options override earlier ones, and all options override the .env file. Of the shell's
    * variables, only COMPOSE_PROFILES is read.
    */
-  static VariableValues resolve(ParseResult args, ComposeInput compose, CliConsole console) {
+  static VariableValues resolve(Invocation cli, ComposeInput compose) {
     List<VariableValues> layers = new ArrayList<>();
-    layers.add(profiles(String.join(",", args.matchedOptionValue(VariableOptions.PROFILE, NONE))));
-    layers.add(parseAssignments(args.matchedOptionValue(VariableOptions.SET, NONE)));
-    layers.add(profiles(console.environment().variable(VariableName.PROFILES.value()).orElse("")));
-    for (String file : List.of(args.matchedOptionValue(VariableOptions.FILE, NONE)).reversed()) {
+    layers.add(profiles(String.join(",", cli.option(VariableOptions.PROFILE, NONE))));
+    layers.add(parseAssignments(cli.option(VariableOptions.SET, NONE)));
+    layers.add(
+        profiles(cli.console().environment().variable(VariableName.PROFILES.value()).orElse("")));
+    for (String file : List.of(cli.option(VariableOptions.FILE, NONE)).reversed()) {
       layers.add(EnvFileLoader.read(file, merge(layers)));
     }
     compose

@@ -5,8 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.change.ProgressDisplay;
-import org.personalcontainers.cli.command.CliOptions;
-import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult;
@@ -26,14 +24,15 @@ record LocalBindUploads(
     List<BindSourceUploader> uploaders = new ArrayList<>();
     int overwritten = 0;
     for (BindMapping mount : plan.mounts()) {
-      if (mount.action() == BindMapping.Action.KEEP && CliOptions.isSet(flow.args(), SYNC)) {
+      if (mount.action() == BindMapping.Action.KEEP && flow.cli().isSet(SYNC)) {
         var uploader =
             BindSourceUploader.scan(
-                mount, new LocalBindSources(compose.orElseThrow(), flow.console()));
+                mount, new LocalBindSources(compose.orElseThrow(), flow.cli().console()));
         var differences = uploader.compare(piece -> send(flow, piece));
         differences.forEach(
             (path, kind) ->
-                flow.console()
+                flow.cli()
+                    .console()
                     .err()
                     .println(
                         (kind == UploadResult.Difference.NEW ? "Add        " : "Overwrite  ")
@@ -48,9 +47,10 @@ record LocalBindUploads(
         case UPLOAD ->
             uploaders.add(
                 BindSourceUploader.scan(
-                    mount, new LocalBindSources(compose.orElseThrow(), flow.console())));
+                    mount, new LocalBindSources(compose.orElseThrow(), flow.cli().console())));
         case KEEP ->
-            flow.console()
+            flow.cli()
+                .console()
                 .warn(
                     "%s is not uploaded because %s already exists\nTo upload new and changed files, add --sync."
                         .formatted(mount.source(), mount.path().orElseThrow()));
@@ -66,11 +66,12 @@ record LocalBindUploads(
     for (BindSourceUploader uploader : uploaders) {
       uploader.upload(
           piece -> send(flow, piece),
-          new ProgressDisplay(flow.console(), OutputFormat.of(flow.args())));
+          new ProgressDisplay(flow.cli().console(), flow.cli().format()));
     }
     if (uploaders.stream().anyMatch(BindSourceUploader::replacesMount)
         && (unchanged || overwritten > 0)) {
-      flow.console()
+      flow.cli()
+          .console()
           .warn(
               "running containers do not see the uploaded files\n"
                   + "To restart them, run: pcctl stack restart "
@@ -79,7 +80,7 @@ record LocalBindUploads(
   }
 
   private static UploadResult send(StackChangeFlow flow, UploadPiece piece) {
-    return flow.client()
+    return flow.cli()
         .send(ApiEndpoints.UPLOAD_BIND_SOURCE.call(piece).with(ApiParameters.STACK, flow.name()));
   }
 
@@ -89,7 +90,7 @@ record LocalBindUploads(
         plan.mounts().stream()
             .map(
                 mount ->
-                    mount.action() == BindMapping.Action.KEEP && CliOptions.isSet(flow.args(), SYNC)
+                    mount.action() == BindMapping.Action.KEEP && flow.cli().isSet(SYNC)
                         ? new BindMapping(mount.source(), BindMapping.Action.UPLOAD, mount.path())
                         : mount)
             .toList());

@@ -1,15 +1,14 @@
 package org.personalcontainers.cli.stack;
 
 import java.util.Optional;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackLogs;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The options that select which log lines are shown. */
 public final class LogOptions {
@@ -20,26 +19,24 @@ public final class LogOptions {
 
   private LogOptions() {}
 
-  public static CommandSpec addTo(CommandSpec spec) {
-    return spec.addOption(CliOptions.flag("Follow log output", "-f", FOLLOW))
-        .addOption(
-            CliOptions.value("N", "Number of lines to show per container (default: 100)", TAIL))
-        .addOption(
-            CliOptions.value(
-                "DURATION", "Show logs newer than this, such as 30s, 10m, 24h or 7d", SINCE));
+  public static CliCommand addTo(CliCommand command) {
+    return command
+        .flag("Follow log output", "-f", FOLLOW)
+        .option("N", "Number of lines to show per container (default: 100)", TAIL)
+        .option("DURATION", "Show logs newer than this, such as 30s, 10m, 24h or 7d", SINCE);
   }
 
-  static boolean isFollowing(ParseResult args) {
-    return CliOptions.isSet(args, FOLLOW);
+  static boolean isFollowing(Invocation cli) {
+    return cli.isSet(FOLLOW);
   }
 
   /**
    * Adds the options to the request. With {@code --since} and no {@code --tail}, all lines that fit
    * in a response are requested.
    */
-  static ApiCall<NoBody, StackLogs> applyTo(ApiCall<NoBody, StackLogs> logs, ParseResult args) {
-    Optional<String> duration = Optional.ofNullable(args.matchedOptionValue(SINCE, null));
-    Optional<String> tail = Optional.ofNullable(args.matchedOptionValue(TAIL, null));
+  static ApiCall<NoBody, StackLogs> applyTo(ApiCall<NoBody, StackLogs> logs, Invocation cli) {
+    Optional<String> duration = cli.option(SINCE);
+    Optional<String> tail = cli.option(TAIL);
     ApiCall<NoBody, StackLogs> withSince =
         duration.isPresent()
             ? logs.with(ApiParameters.LOG_SINCE, HumanDurations.parse(duration.get()).toSeconds())

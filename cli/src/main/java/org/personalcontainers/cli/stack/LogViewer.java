@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.personalcontainers.cli.change.LongPoller;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.EndpointResolver;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
@@ -15,7 +15,6 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.spec.StackName;
-import picocli.CommandLine.ParseResult;
 
 /** Shows or follows the container logs of a stack. */
 public final class LogViewer {
@@ -29,11 +28,10 @@ public final class LogViewer {
   private final LogPrinter printer;
   private final ApiCall<NoBody, StackLogs> request;
 
-  private LogViewer(
-      ApiClient client, ParseResult args, CliConsole console, ApiCall<NoBody, StackLogs> request) {
+  private LogViewer(ApiClient client, Invocation cli, ApiCall<NoBody, StackLogs> request) {
     this.client = client;
-    this.console = console;
-    this.printer = new LogPrinter(console, OutputFormat.of(args));
+    this.console = cli.console();
+    this.printer = new LogPrinter(cli.console(), cli.format());
     this.request = request;
   }
 
@@ -42,17 +40,15 @@ public final class LogViewer {
    *
    * @param service the service name, or empty for all services
    */
-  public static ExitCode show(
-      StackName stack, String service, ParseResult args, CliConsole console) {
+  public static ExitCode show(StackName stack, String service, Invocation cli) {
     ApiCall<NoBody, StackLogs> all =
-        LogOptions.applyTo(ApiEndpoints.GET_STACK_LOGS.with(ApiParameters.STACK, stack), args);
+        LogOptions.applyTo(ApiEndpoints.GET_STACK_LOGS.with(ApiParameters.STACK, stack), cli);
     ApiCall<NoBody, StackLogs> request =
         service.isEmpty() ? all : all.with(ApiParameters.LOG_SERVICE, service);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      LogViewer viewer = new LogViewer(client, args, console, request);
-      String next = viewer.print(client.send(request));
-      return LogOptions.isFollowing(args) ? viewer.follow(next) : ExitCode.SUCCESS;
-    }
+    ApiClient client = cli.client();
+    LogViewer viewer = new LogViewer(client, cli, request);
+    String next = viewer.print(client.send(request));
+    return LogOptions.isFollowing(cli) ? viewer.follow(next) : ExitCode.SUCCESS;
   }
 
   private String print(StackLogs logs) {

@@ -3,6 +3,7 @@ package org.personalcontainers.cli.stack;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
@@ -12,7 +13,6 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import picocli.CommandLine.ParseResult;
 
 /** Prompts the user for the settings of a compose file that have no value yet. */
 record SettingPrompts(CliConsole console) {
@@ -22,16 +22,12 @@ record SettingPrompts(CliConsole console) {
    * @param stored the values already stored in the cluster
    */
   static VariableValues promptForMissing(
-      ComposeInput compose,
-      VariableValues provided,
-      VariableValues stored,
-      ParseResult args,
-      CliConsole console) {
-    if (!console.isTerminal() || CliOptions.isSet(args, CliOptions.YES)) {
+      ComposeInput compose, VariableValues provided, VariableValues stored, Invocation cli) {
+    if (!cli.console().isTerminal() || cli.isSet(CliOptions.YES)) {
       return provided;
     }
     VariableValues known = VariableValues.merge(provided, stored);
-    SettingPrompts prompts = new SettingPrompts(console);
+    SettingPrompts prompts = new SettingPrompts(cli.console());
     SortedMap<VariableName, VariableValue> answers = new TreeMap<>();
     for (StackSetting setting : ComposeYaml.settings(compose.text(), known)) {
       VariableValues soFar = VariableValues.merge(known, new VariableValues(answers));

@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.image.ImageUploader;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.PushedImage;
@@ -15,16 +14,15 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
 import org.personalcontainers.core.spec.StackName;
-import picocli.CommandLine.ParseResult;
 
 /** Builds the services that have a {@code build} key with the local Docker Engine. */
 record StackBuilder(StackName stack, ComposeInput compose) {
   static final String BUILD = "--build";
 
   /** Returns the values for a command that builds nothing. */
-  VariableValues values(ParseResult args, CliConsole console) {
-    VariableValues values = ComposeVariables.resolve(args, compose, console);
-    return CliOptions.isSet(args, BUILD) ? withPlaceholders(values) : values;
+  VariableValues values(Invocation cli) {
+    VariableValues values = ComposeVariables.resolve(cli, compose);
+    return cli.isSet(BUILD) ? withPlaceholders(values) : values;
   }
 
   /** Adds values with which the file can be validated before anything is built. */

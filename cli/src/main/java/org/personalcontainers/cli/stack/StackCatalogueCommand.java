@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +14,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.KeyValueOutput;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -35,56 +31,47 @@ import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.disk.IoErrorText;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl stack catalogue}. */
-final class StackCatalogueCommand implements CliCommand {
+final class StackCatalogueCommand {
   private static final String COMPOSE = "--compose";
   private static final String ADD = "--add";
   private static final String REMOVE = "--remove";
 
-  @Override
-  public CommandSpec spec() {
-    return ApiGetCommand.helpPage(
-            "pcctl stack catalogue [ENTRY] [OPTIONS]",
-            List.of(
-                "With a name, prints the stack's README, which lists its settings.",
-                "To deploy or update a stack, pass its name to pcctl stack deploy."),
-            List.of(
-                "pcctl stack catalogue",
-                "pcctl stack catalogue core",
-                "pcctl stack catalogue whoami --compose > whoami.yml",
-                "pcctl stack catalogue --add ./my-stacks",
-                "pcctl stack deploy core"))
-        .addPositional(CliOptions.positional(0, "0..1", "ENTRY", "Name of a built-in stack"))
-        .addOption(CliOptions.flag("Print the compose file instead of the README", COMPOSE))
-        .addOption(
-            CliOptions.value(
-                "DIRECTORY", "Add or update your own entry, or each entry in this directory", ADD))
-        .addOption(CliOptions.value("NAME", "Remove an entry that was added", REMOVE))
-        .addOption(CliOptions.dryRun());
+  private StackCatalogueCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.api("pcctl stack catalogue [ENTRY] [OPTIONS]")
+        .description(
+            "With a name, prints the stack's README, which lists its settings.",
+            "To deploy or update a stack, pass its name to pcctl stack deploy.")
+        .examples(
+            "pcctl stack catalogue",
+            "pcctl stack catalogue core",
+            "pcctl stack catalogue whoami --compose > whoami.yml",
+            "pcctl stack catalogue --add ./my-stacks",
+            "pcctl stack deploy core")
+        .optionalArgument("ENTRY", "Name of a built-in stack")
+        .flag("Print the compose file instead of the README", COMPOSE)
+        .option("DIRECTORY", "Add or update your own entry, or each entry in this directory", ADD)
+        .option("NAME", "Remove an entry that was added", REMOVE)
+        .add(CliOptions.dryRun())
+        .runs(StackCatalogueCommand::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
-    if (CliOptions.isSet(args, ADD) || CliOptions.isSet(args, REMOVE)) {
-      change(args, console);
+  private static ExitCode run(Invocation cli) {
+    if (cli.isSet(ADD) || cli.isSet(REMOVE)) {
+      change(cli);
       return ExitCode.SUCCESS;
     }
-    String entry = args.matchedPositionalValue(0, "");
-    if (entry.isEmpty() && !CliOptions.isSet(args, COMPOSE)) {
+    String entry = cli.argument(0);
+    if (entry.isEmpty() && !cli.isSet(COMPOSE)) {
       Catalogue all =
-          query(ApiEndpoints.LIST_CATALOGUE.call(), args, console)
-              .orElseGet(StackCatalogueCommand::builtIn);
-      new ResponseOutput<>(JsonCodec.of(Catalogue.class), all, tables(all))
-          .print(console.out(), format);
-      return ExitCode.SUCCESS;
+          query(ApiEndpoints.LIST_CATALOGUE.call(), cli).orElseGet(StackCatalogueCommand::builtIn);
+      return cli.print(all, tables(all));
     }
     SequencedMap<String, String> files = new LinkedHashMap<>();
     if (StackCatalogue.contains(entry)) {
@@ -95,10 +82,7 @@ final class StackCatalogueCommand implements CliCommand {
           InvalidValueException.ifValid(() -> new StackName(entry))
               .flatMap(
                   name ->
-                      query(
-                          ApiEndpoints.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name),
-                          args,
-                          console))
+                      query(ApiEndpoints.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
               .orElseThrow(
                   () ->
                       CliException.invalidInput("no built-in stack is named \"" + entry + "\"")
@@ -106,20 +90,21 @@ final class StackCatalogueCommand implements CliCommand {
       files.put("readme", added.text(Catalogue.Directory.README));
       files.put("compose", added.text(Catalogue.Directory.COMPOSE));
     }
-    if (format == OutputFormat.TABLE) {
-      console.out().print(files.get(CliOptions.isSet(args, COMPOSE) ? "compose" : "readme"));
+    if (cli.printsTables()) {
+      cli.out().print(files.get(cli.isSet(COMPOSE) ? "compose" : "readme"));
     } else {
-      new KeyValueOutput(files).print(console.out(), format);
+      new KeyValueOutput(files).print(cli.out(), cli.format());
     }
     return ExitCode.SUCCESS;
   }
 
   /** The built-in entries are also available without a cluster. */
-  static <R> Optional<R> query(ApiCall<?, R> call, ParseResult args, CliConsole console) {
-    try (ApiClient client = new EndpointResolver(console).findManager(args).orElse(null)) {
+  static <R> Optional<R> query(ApiCall<?, R> call, Invocation cli) {
+    try (ApiClient client =
+        new EndpointResolver(cli.console()).findManager(cli.args()).orElse(null)) {
       return client == null ? Optional.empty() : client.withoutRetries().find(call);
     } catch (CliException e) {
-      console.warn("cannot read the cluster's catalogue: " + e.getMessage());
+      cli.warn("cannot read the cluster's catalogue: " + e.getMessage());
       return Optional.empty();
     }
   }
@@ -144,32 +129,30 @@ final class StackCatalogueCommand implements CliCommand {
   }
 
   private static List<TextTable> tables(Catalogue catalogue) {
-    List<List<String>> rows = new ArrayList<>();
-    List<List<String>> notes = new ArrayList<>();
-    rows.add(List.of("NAME", "TESTED", "DESCRIPTION"));
+    var rows = TextTable.builder();
+    var notes = TextTable.builder();
+    rows.add("NAME", "TESTED", "DESCRIPTION");
     for (Catalogue.Entry entry : catalogue.entries()) {
-      rows.add(
-          List.of(
-              entry.name().value(), entry.listing().tested() ? "yes" : "no", entry.description()));
+      rows.add(entry.name().value(), entry.listing().tested() ? "yes" : "no", entry.description());
       if (entry.updateAvailable()) {
-        notes.add(List.of("An update is available: pcctl stack deploy " + entry.name()));
+        notes.add("An update is available: pcctl stack deploy " + entry.name());
       }
     }
-    notes.add(List.of("For the settings of a stack, run: pcctl stack catalogue NAME"));
-    return List.of(new TextTable(rows), new TextTable(notes));
+    notes.add("For the settings of a stack, run: pcctl stack catalogue NAME");
+    return List.of(rows.build(), notes.build());
   }
 
   /** Validates all changes before it makes the first. */
-  private static void change(ParseResult args, CliConsole console) {
+  private static void change(Invocation cli) {
     Map<String, ApiCall<?, NoBody>> calls = new TreeMap<>();
-    CliOptions.find(args, REMOVE)
+    cli.option(REMOVE)
         .ifPresent(
             name ->
                 calls.put(
                     "Removed " + name,
                     ApiEndpoints.REMOVE_FROM_CATALOGUE.with(
                         ApiParameters.STACK, CliOptions.parse(name, StackName::new))));
-    CliOptions.find(args, ADD)
+    cli.option(ADD)
         .ifPresent(
             directory ->
                 read(Path.of(directory))
@@ -183,18 +166,16 @@ final class StackCatalogueCommand implements CliCommand {
                                 ApiEndpoints.ADD_TO_CATALOGUE
                                     .call(files)
                                     .with(ApiParameters.STACK, name))));
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      calls.values().forEach(call -> client.send(call.dryRun()));
-      if (CliOptions.isSet(args, CliOptions.DRY_RUN)) {
-        console.err().println("The change is valid. Nothing was changed.");
-        return;
-      }
-      calls.forEach(
-          (message, call) -> {
-            client.send(call);
-            console.err().println(message + ".");
-          });
+    calls.values().forEach(call -> cli.send(call.dryRun()));
+    if (cli.isDryRun()) {
+      cli.err().println("The change is valid. Nothing was changed.");
+      return;
     }
+    calls.forEach(
+        (message, call) -> {
+          cli.send(call);
+          cli.err().println(message + ".");
+        });
   }
 
   /** Skips hidden files, such as .env and .git. */

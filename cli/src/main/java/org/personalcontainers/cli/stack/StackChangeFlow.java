@@ -4,19 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.cli.change.ConfirmationPrompt;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.image.ImageUploader;
 import org.personalcontainers.cli.operation.OperationWatcher;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -33,18 +29,15 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Runs a change of one stack: previews it, shows it, asks for confirmation if it removes something,
  * applies it and watches the result.
  */
-public record StackChangeFlow(
-    ApiClient client, ParseResult args, CliConsole console, StackName name, Goal goal) {
+public record StackChangeFlow(Invocation cli, StackName name, Goal goal) {
   private static final String NO_CHANGES = "No changes: stack %s is up to date\n";
 
   /** The state to wait for. */
@@ -59,17 +52,15 @@ public record StackChangeFlow(
 
   private ExitCode execute(ApiCall<?, DeployStackResult> call, Optional<ComposeInput> compose) {
     ApiCall<?, DeployStackResult> request =
-        CliOptions.isSet(args, CliOptions.NO_BACKUP)
-            ? call.with(ApiParameters.NO_BACKUP, true)
-            : call;
-    DeployStackResult preview = client.send(request.dryRun());
-    boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
+        cli.isSet(CliOptions.NO_BACKUP) ? call.with(ApiParameters.NO_BACKUP, true) : call;
+    DeployStackResult preview = cli.send(request.dryRun());
+    boolean dryRun = cli.isDryRun();
     printNotices(preview);
     LocalBindUploads uploads = LocalBindUploads.prepare(this, preview, compose);
     if (preview.outcome() == Outcome.UNCHANGED && uploads.uploaders().isEmpty()) {
       return reportUnchanged(preview);
     }
-    if (dryRun || format() == OutputFormat.TABLE) {
+    if (dryRun || cli.printsTables()) {
       show(uploads.withSync(preview));
     }
 
@@ -77,87 +68,71 @@ public record StackChangeFlow(
       return ExitCode.SUCCESS;
     }
     if (uploads.overwritten() > 0
-        && ConfirmationPrompt.confirm(
-                "Overwrite the listed files in cluster " + client.cluster() + "?", args, console)
-            == ConfirmationPrompt.Choice.NO) {
+        && !cli.confirm("Overwrite the listed files in cluster " + cli.client().cluster() + "?")) {
       return ExitCode.FAILURE;
     }
-    return switch (confirmRemovals(preview)) {
-      case NO -> ExitCode.FAILURE;
-      case YES -> {
-        uploads.run();
-        yield awaitResult(sendChange(request).withMounts(preview.mounts()));
-      }
-    };
+    if (!confirmRemovals(preview)) {
+      return ExitCode.FAILURE;
+    }
+    uploads.run();
+    return awaitResult(sendChange(request).withMounts(preview.mounts()));
   }
 
   /**
    * The request can be slow, and it continues on the cluster if the user interrupts the command.
    */
   private DeployStackResult sendChange(ApiCall<?, DeployStackResult> request) {
-    ProgressDisplay progress = new ProgressDisplay(console, format());
+    ProgressDisplay progress = new ProgressDisplay(cli.console(), cli.format());
     try (InterruptNotice _ = new InterruptNotice(progress, StackProgressWatcher.resumeHint(name))) {
-      return client.send(request);
+      return cli.send(request);
     }
   }
 
-  private OutputFormat format() {
-    return OutputFormat.of(args);
-  }
-
-  private ConfirmationPrompt.Choice confirmRemovals(DeployStackResult preview) {
+  private boolean confirmRemovals(DeployStackResult preview) {
     return StackPlanText.removalQuestion(preview)
-        .map(
-            question ->
-                ConfirmationPrompt.confirm(
-                    question + " in cluster " + client.cluster() + "?", args, console))
-        .orElse(ConfirmationPrompt.Choice.YES);
+        .map(question -> cli.confirm(question + " in cluster " + cli.client().cluster() + "?"))
+        .orElse(true);
   }
 
   private void printNotices(DeployStackResult preview) {
-    preview.notices().forEach(console::warn);
+    preview.notices().forEach(cli::warn);
   }
 
   private ExitCode reportUnchanged(DeployStackResult preview) {
-    if (format() == OutputFormat.TABLE) {
-      console.out().print(NO_CHANGES.formatted(name));
+    if (cli.printsTables()) {
+      cli.out().print(NO_CHANGES.formatted(name));
     } else {
       show(preview);
     }
-    return CliOptions.isSet(args, CliOptions.NO_WAIT) || CliOptions.isSet(args, CliOptions.DRY_RUN)
-        ? ExitCode.SUCCESS
-        : watch(preview);
+    return cli.isSet(CliOptions.NO_WAIT) || cli.isDryRun() ? ExitCode.SUCCESS : watch(preview);
   }
 
   private void show(DeployStackResult change) {
-    new ResponseOutput<>(
-            JsonCodec.of(DeployStackResult.class), change, StackPlanText.tables(change))
-        .print(console.out(), format());
+    cli.print(change, StackPlanText.tables(change));
   }
 
   private ExitCode awaitResult(DeployStackResult change) {
-    if (format() != OutputFormat.TABLE) {
+    if (!cli.printsTables()) {
       show(change);
     } else {
       change.passwords().ifPresent(this::printPasswords);
     }
-    if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
+    if (cli.isSet(CliOptions.NO_WAIT)) {
       change
           .backup()
           .ifPresent(
               id ->
-                  console.hint(
+                  cli.hint(
                       "The stack is updated after its backup, which is operation " + id + "."));
       return ExitCode.SUCCESS;
     }
     if (change.backup().isPresent()) {
-      OperationList.Item backup =
-          new OperationWatcher(client, args, console).follow(change.backup().get());
+      OperationList.Item backup = new OperationWatcher(cli).follow(change.backup().get());
       if (backup.state() != Operation.State.SUCCEEDED) {
         throw CliException.failed(
             "the backup before the update has failed: " + backup.message().orElse(backup.phase()));
       }
-      console.hint(
+      cli.hint(
           "Saved the data first: "
               + backup.message().orElse("")
               + ". To return to it, run: pcctl stack rollback "
@@ -169,20 +144,20 @@ public record StackChangeFlow(
 
   /** Runs before the wait, which can fail or be interrupted. */
   private void printPasswords(SortedMap<VariableName, String> passwords) {
-    console.out().print("\n");
+    cli.out().print("\n");
     passwords.forEach(
-        (setting, value) -> console.out().print("Generated " + setting + ": " + value + "\n"));
-    console
-        .out()
+        (setting, value) -> cli.out().print("Generated " + setting + ": " + value + "\n"));
+    cli.out()
         .print(
             "Save this now. Later, only an admin can read it: pcctl stack password "
                 + name
                 + "\n\n");
-    console.out().flush();
+    cli.out().flush();
   }
 
   private ExitCode watch(DeployStackResult change) {
-    StackProgressWatcher watcher = new StackProgressWatcher(client, console, format(), name);
+    StackProgressWatcher watcher =
+        new StackProgressWatcher(cli.client(), cli.console(), cli.format(), name);
     return switch (goal) {
       case RUNNING -> watcher.awaitRunning(change.content());
       case STOPPED -> watcher.awaitStopped(StackProgressWatcher.TIMEOUT);
@@ -191,70 +166,52 @@ public record StackChangeFlow(
 
   /** Deploys the compose file under the given name. */
   public static ExitCode deploy(
-      StackName name,
-      ComposeInput compose,
-      VariableValues values,
-      ParseResult args,
-      CliConsole console) {
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      VariableValues stored = new VariableValues(fetchSource(client, name).settings());
-      VariableValues resolved =
-          SettingPrompts.promptForMissing(compose, values, stored, args, console);
-      if (CliOptions.isSet(args, StackBuilder.BUILD)) {
-        resolved =
-            new StackBuilder(name, compose)
-                .build(
-                    resolved,
-                    stored,
-                    new ImageUploader(client, console),
-                    CliOptions.isSet(args, CliOptions.DRY_RUN));
-      }
-      ValidatedStack stack = ValidatedStack.of(compose, resolved, stored.byName());
-      AcmeEmailPrompt.prompt(name, client, args, console);
-      StackChangeFlow flow = new StackChangeFlow(client, args, console, name, Goal.RUNNING);
-      ExitCode code = flow.execute(flow.deployRequest(stack), Optional.of(compose));
-      if (flow.isDeployed(code)) {
-        flow.printUrls(stack, stored);
-        StackExtensions.notes(compose.text(), stack.file().values())
-            .ifPresent(notes -> console.out().print("\n" + notes + "\n"));
-      }
-      return code;
+      StackName name, ComposeInput compose, VariableValues values, Invocation cli) {
+    VariableValues stored = new VariableValues(fetchSource(cli.client(), name).settings());
+    VariableValues resolved = SettingPrompts.promptForMissing(compose, values, stored, cli);
+    if (cli.isSet(StackBuilder.BUILD)) {
+      resolved =
+          new StackBuilder(name, compose)
+              .build(
+                  resolved, stored, new ImageUploader(cli.client(), cli.console()), cli.isDryRun());
     }
+    ValidatedStack stack = ValidatedStack.of(compose, resolved, stored.byName());
+    AcmeEmailPrompt.prompt(name, cli);
+    StackChangeFlow flow = new StackChangeFlow(cli, name, Goal.RUNNING);
+    ExitCode code = flow.execute(flow.deployRequest(stack), Optional.of(compose));
+    if (flow.isDeployed(code)) {
+      flow.printUrls(stack, stored);
+      StackExtensions.notes(compose.text(), stack.file().values())
+          .ifPresent(notes -> cli.out().print("\n" + notes + "\n"));
+    }
+    return code;
   }
 
   /** Sends the settings of an app, from which the manager generates its compose file. */
   public static ExitCode deployApp(
-      StackName name,
-      ApiCall<AppChange, DeployStackResult> call,
-      ParseResult args,
-      CliConsole console) {
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      StackChangeFlow flow = new StackChangeFlow(client, args, console, name, Goal.RUNNING);
-      ExitCode code = flow.execute(call.with(ApiParameters.STACK, name));
-      if (flow.isDeployed(code)) {
-        StackSource source = fetchSource(client, name);
-        VariableValues stored = new VariableValues(source.settings());
-        ComposeInput file =
-            ComposeInput.ofApp(source.file(), source.text().getBytes(StandardCharsets.UTF_8));
-        flow.printUrls(ValidatedStack.of(file, stored), stored);
-      }
-      return code;
+      StackName name, ApiCall<AppChange, DeployStackResult> call, Invocation cli) {
+    StackChangeFlow flow = new StackChangeFlow(cli, name, Goal.RUNNING);
+    ExitCode code = flow.execute(call.with(ApiParameters.STACK, name));
+    if (flow.isDeployed(code)) {
+      StackSource source = fetchSource(cli.client(), name);
+      VariableValues stored = new VariableValues(source.settings());
+      ComposeInput file =
+          ComposeInput.ofApp(source.file(), source.text().getBytes(StandardCharsets.UTF_8));
+      flow.printUrls(ValidatedStack.of(file, stored), stored);
     }
+    return code;
   }
 
   /** Returns whether the URLs and notes of the stack are due. */
   private boolean isDeployed(ExitCode code) {
-    return code == ExitCode.SUCCESS
-        && format() == OutputFormat.TABLE
-        && !CliOptions.isSet(args, CliOptions.DRY_RUN);
+    return code == ExitCode.SUCCESS && cli.printsTables() && !cli.isDryRun();
   }
 
   private void printUrls(ValidatedStack stack, VariableValues stored) {
-    StackUrls.of(stack.file(), internalPort(stored))
-        .forEach(url -> console.out().print(url + "\n"));
+    StackUrls.of(stack.file(), internalPort(stored)).forEach(url -> cli.out().print(url + "\n"));
     List<String> ports = StackUrls.ports(stack.file());
     if (!ports.isEmpty()) {
-      console.out().print("Published ports: " + String.join(", ", ports) + "\n");
+      cli.out().print("Published ports: " + String.join(", ", ports) + "\n");
     }
   }
 
@@ -268,33 +225,29 @@ public record StackChangeFlow(
   }
 
   ApiCall<?, DeployStackResult> deployRequest(ValidatedStack stack) {
-    return ApiEndpoints.DEPLOY_STACK.call(stack.toRequest(console)).with(ApiParameters.STACK, name);
+    return ApiEndpoints.DEPLOY_STACK
+        .call(stack.toRequest(cli.console()))
+        .with(ApiParameters.STACK, name);
   }
 
   /** Prints what deploying the compose file would change. */
   static ExitCode diff(
-      StackName name,
-      ComposeInput compose,
-      VariableValues values,
-      ParseResult args,
-      CliConsole console) {
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      ValidatedStack stack =
-          ValidatedStack.of(compose, values, fetchSource(client, name).settings());
-      StackChangeFlow flow = new StackChangeFlow(client, args, console, name, Goal.RUNNING);
-      flow.printDiff(stack);
-      return ExitCode.SUCCESS;
-    }
+      StackName name, ComposeInput compose, VariableValues values, Invocation cli) {
+    ValidatedStack stack =
+        ValidatedStack.of(compose, values, fetchSource(cli.client(), name).settings());
+    StackChangeFlow flow = new StackChangeFlow(cli, name, Goal.RUNNING);
+    flow.printDiff(stack);
+    return ExitCode.SUCCESS;
   }
 
   private void printDiff(ValidatedStack stack) {
-    DeployStackResult preview = client.send(deployRequest(stack).dryRun());
+    DeployStackResult preview = cli.send(deployRequest(stack).dryRun());
     printNotices(preview);
-    if (format() == OutputFormat.TABLE) {
-      console.out().print(preview.diff());
+    if (cli.printsTables()) {
+      cli.out().print(preview.diff());
     }
-    if (preview.outcome() == Outcome.UNCHANGED && format() == OutputFormat.TABLE) {
-      console.out().print(NO_CHANGES.formatted(name));
+    if (preview.outcome() == Outcome.UNCHANGED && cli.printsTables()) {
+      cli.out().print(NO_CHANGES.formatted(name));
     } else {
       show(preview);
     }
@@ -307,29 +260,23 @@ public record StackChangeFlow(
 
   /** Runs a command whose first argument is the stack name. */
   public static ExitCode runNamed(
-      ParseResult args,
-      CliConsole console,
-      Goal goal,
-      ApiEndpoint<NoBody, DeployStackResult> endpoint) {
-    return runNamed(args, console, goal, endpoint.call());
+      Invocation cli, Goal goal, ApiEndpoint<NoBody, DeployStackResult> endpoint) {
+    return runNamed(cli, goal, endpoint.call());
   }
 
-  static ExitCode runNamed(
-      ParseResult args, CliConsole console, Goal goal, ApiCall<?, DeployStackResult> endpoint) {
-    StackName name = parseName(args.matchedPositionalValue(0, ""));
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      StackChangeFlow flow = new StackChangeFlow(client, args, console, name, goal);
-      return flow.execute(endpoint.with(ApiParameters.STACK, name));
-    }
+  static ExitCode runNamed(Invocation cli, Goal goal, ApiCall<?, DeployStackResult> endpoint) {
+    StackName name = stackName(cli);
+    StackChangeFlow flow = new StackChangeFlow(cli, name, goal);
+    return flow.execute(endpoint.with(ApiParameters.STACK, name));
   }
 
   /** Parses a stack name from the command line. */
   public static StackName parseName(String text) {
-    try {
-      return new StackName(text);
-    } catch (IllegalArgumentException invalid) {
-      throw CliException.invalidInput(
-          invalid.getMessage() + "\nTo list stacks, run: pcctl stack ls");
-    }
+    return CliOptions.parse(text, StackName::new, "To list stacks, run: pcctl stack ls");
+  }
+
+  /** Returns the stack or app that the first argument names. */
+  public static StackName stackName(Invocation cli) {
+    return parseName(cli.argument(0));
   }
 }

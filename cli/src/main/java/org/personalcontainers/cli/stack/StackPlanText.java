@@ -19,10 +19,10 @@ final class StackPlanText {
     List<TextTable> tables = new ArrayList<>(List.of(StackTables.changes(plan)));
     for (DeployStackResult.Service service : plan.services()) {
       if (!service.fields().isEmpty()) {
-        List<List<String>> lines = new ArrayList<>();
-        lines.add(List.of("Changes to service " + service.name() + ":"));
-        service.fields().forEach(change -> lines.add(List.of("  " + line(change))));
-        tables.add(new TextTable(lines));
+        var lines = TextTable.builder();
+        lines.add("Changes to service " + service.name() + ":");
+        service.fields().forEach(change -> lines.add("  " + line(change)));
+        tables.add(lines.build());
       }
     }
     tables.add(StackTables.mounts(plan));

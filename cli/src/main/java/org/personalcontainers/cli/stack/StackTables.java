@@ -67,8 +67,7 @@ public final class StackTables {
   }
 
   static TextTable stacks(StackList stacks) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NAME", "STATUS", "SERVICES", "SOURCE", "MESSAGE"));
+    var rows = TextTable.builder("NAME", "STATUS", "SERVICES", "SOURCE", "MESSAGE");
     for (StackList.Stack stack : stacks.stacks()) {
       long running =
           stack.services().stream()
@@ -79,14 +78,13 @@ public final class StackTables {
                           || service.state() == StackList.State.SCHEDULED)
               .count();
       rows.add(
-          List.of(
-              stack.name().value(),
-              status(stacks, stack),
-              running + "/" + stack.services().size(),
-              stack.source().map(source -> source.by() + ", " + source.file()).orElse(""),
-              message(stack.note(), stacks, stack)));
+          stack.name().value(),
+          status(stacks, stack),
+          running + "/" + stack.services().size(),
+          stack.source().map(source -> source.by() + ", " + source.file()).orElse(""),
+          message(stack.note(), stacks, stack));
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   /** Returns the first finding of the stack or else the note, followed by its image updates. */
@@ -119,26 +117,24 @@ public final class StackTables {
 
   /** Omits the errors that a finding explains. */
   static TextTable services(StackList stacks) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("SERVICE", "STATUS", "REPLICAS", "IMAGE", "MESSAGE"));
+    var rows = TextTable.builder("SERVICE", "STATUS", "REPLICAS", "IMAGE", "MESSAGE");
     for (StackList.Stack stack : stacks.stacks()) {
       for (StackList.Service service : stack.services()) {
         rows.add(
-            List.of(
-                stack.name() + "_" + service.name(),
-                label(
-                    service.state(),
-                    EventSubject.Kind.SERVICE.named(stack.name() + "_" + service.name()),
-                    stacks),
-                service.state() == StackList.State.COMPLETED
-                        || service.state() == StackList.State.SCHEDULED
-                    ? "-"
-                    : service.running() + "/" + service.desired(),
-                shortImage(service.image()),
-                stacks.explains(stack.name(), service.name()) ? "" : service.note()));
+            stack.name() + "_" + service.name(),
+            label(
+                service.state(),
+                EventSubject.Kind.SERVICE.named(stack.name() + "_" + service.name()),
+                stacks),
+            service.state() == StackList.State.COMPLETED
+                    || service.state() == StackList.State.SCHEDULED
+                ? "-"
+                : service.running() + "/" + service.desired(),
+            shortImage(service.image()),
+            stacks.explains(stack.name(), service.name()) ? "" : service.note());
       }
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 
   /** Returns one progress line per service. */

@@ -1,7 +1,6 @@
 package org.personalcontainers.cli.stack;
 
-import org.personalcontainers.cli.command.CliOptions;
-import picocli.CommandLine.Model.CommandSpec;
+import org.personalcontainers.cli.declaration.CliCommand;
 
 /**
  * The options that set compose variables. They are separate from their parser so that the help page
@@ -14,13 +13,11 @@ final class VariableOptions {
 
   private VariableOptions() {}
 
-  static CommandSpec addTo(CommandSpec spec) {
-    return spec.addOption(
-            CliOptions.repeatable("NAME=VALUE", "Set a variable; overrides env files", SET))
-        .addOption(
-            CliOptions.repeatable("FILE", "Read variables from a file; overrides .env", FILE))
-        .addOption(
-            CliOptions.repeatable(
-                "NAME", "Enable the services of a profile (default: COMPOSE_PROFILES)", PROFILE));
+  static CliCommand addTo(CliCommand command) {
+    return command
+        .repeatable("NAME=VALUE", "Set a variable; overrides env files", SET)
+        .repeatable("FILE", "Read variables from a file; overrides .env", FILE)
+        .repeatable(
+            "NAME", "Enable the services of a profile (default: COMPOSE_PROFILES)", PROFILE);
   }
 }

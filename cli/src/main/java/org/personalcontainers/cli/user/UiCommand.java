@@ -15,16 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.ApiGetCommand;
 import org.personalcontainers.cli.client.ClusterContext;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.output.MessageOutput;
-import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.BrowserLogin;
@@ -35,18 +30,17 @@ import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.ClusterTls;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl ui}. */
-public final class UiCommand implements CliCommand {
+public final class UiCommand {
   private static final String USER = "--user";
   private static final String ADMIN = "admin";
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+  private UiCommand() {}
 
   /** The links to one login code, with the preferred one first. */
   public record LoginLinks(UserName user, UserRole role, Instant expiresAt, List<LoginUrl> links) {}
@@ -58,60 +52,53 @@ public final class UiCommand implements CliCommand {
    */
   public record LoginUrl(String url, Optional<String> fingerprint) {}
 
-  @Override
-  public CommandSpec spec() {
-    return ApiGetCommand.helpPage(
-            "pcctl ui [OPTIONS]",
-            List.of(
-                "The link can be used once, within 10 minutes, on any manager. Only an admin can create one for another user.",
-                "On a manager node, the default user is admin. It is added with the admin role if it does not exist."),
-            List.of("pcctl ui", "pcctl ui --user anna"))
-        .addOption(CliOptions.value("NAME", "User to log in as (default: you)", USER))
-        .addOption(CliOptions.dryRun());
+  public static CliCommand command() {
+    return CliCommand.api("pcctl ui [OPTIONS]")
+        .description(
+            """
+            The link can be used once, within 10 minutes, on any manager. Only an admin can create
+            one for another user. On a manager node, the default user is admin. It is added with
+            the admin role if it does not exist.
+            """)
+        .examples("pcctl ui", "pcctl ui --user anna")
+        .option("NAME", "User to log in as (default: you)", USER)
+        .add(CliOptions.dryRun())
+        .runs(UiCommand::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
-    Optional<UserName> named = UserOptions.value(args, USER).map(UserOptions::parseName);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      // A local account is not a cluster user, so it logs in as the user admin.
-      boolean asAdmin =
-          named.isEmpty()
-              && client.send(ApiEndpoints.WHOAMI).method() == CallerIdentity.Method.LOCAL;
-      boolean added = asAdmin && addAdminIfMissing(client, args, console);
-      var call =
-          ApiEndpoints.CREATE_LOGIN_LINK.call(
-              new BrowserLogin.LinkRequest(asAdmin ? Optional.of(new UserName(ADMIN)) : named));
-      if (UserOptions.isDryRun(args)) {
-        UserName user = added ? new UserName(ADMIN) : client.send(call.dryRun()).user();
-        MessageOutput.of("user", user.value(), "A login link for " + user + " would be created.")
-            .print(console.out(), format);
-        return ExitCode.SUCCESS;
-      }
-      LoginLinks links = links(managerUrls(client), client.send(call));
-      if (format == OutputFormat.TABLE) {
-        console.out().print(describe(links));
-      } else {
-        new ResponseOutput<>(JsonCodec.of(LoginLinks.class), links, List.of())
-            .print(console.out(), format);
-      }
-      return ExitCode.SUCCESS;
+  private static ExitCode run(Invocation cli) {
+    Optional<UserName> named = cli.option(USER).map(UserOptions::parseName);
+    // A local account is not a cluster user, so it logs in as the user admin.
+    boolean asAdmin =
+        named.isEmpty() && cli.send(ApiEndpoints.WHOAMI).method() == CallerIdentity.Method.LOCAL;
+    boolean added = asAdmin && addAdminIfMissing(cli);
+    var call =
+        ApiEndpoints.CREATE_LOGIN_LINK.call(
+            new BrowserLogin.LinkRequest(asAdmin ? Optional.of(new UserName(ADMIN)) : named));
+    if (cli.isDryRun()) {
+      UserName user = added ? new UserName(ADMIN) : cli.send(call.dryRun()).user();
+      return cli.printMessage(
+          "user", user.value(), "A login link for " + user + " would be created.");
     }
+    LoginLinks links = links(managerUrls(cli.client()), cli.send(call));
+    if (cli.printsTables()) {
+      cli.out().print(describe(links));
+    } else {
+      cli.print(links);
+    }
+    return ExitCode.SUCCESS;
   }
 
-  private static boolean addAdminIfMissing(ApiClient client, ParseResult args, CliConsole console) {
-    if (client.send(ApiEndpoints.LIST_USERS).users().stream()
+  private static boolean addAdminIfMissing(Invocation cli) {
+    if (cli.send(ApiEndpoints.LIST_USERS).users().stream()
         .anyMatch(user -> user.name().value().equals(ADMIN))) {
       return false;
     }
     var request = new UserList.AddRequest(UserRole.ADMIN, Enrollment.Purpose.API);
-    UserOptions.send(
-        client,
-        ApiEndpoints.ADD_USER.with(ApiParameters.USER, new UserName(ADMIN)).withBody(request),
-        args);
-    String result = UserOptions.isDryRun(args) ? "would be added" : "added";
-    console.err().println("User admin " + result + " with the admin role.");
+    cli.sendOrPreview(
+        ApiEndpoints.ADD_USER.with(ApiParameters.USER, new UserName(ADMIN)).withBody(request));
+    String result = cli.isDryRun() ? "would be added" : "added";
+    cli.err().println("User admin " + result + " with the admin role.");
     return true;
   }
 

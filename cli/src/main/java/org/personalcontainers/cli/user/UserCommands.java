@@ -1,22 +1,281 @@
 package org.personalcontainers.cli.user;
 
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CommandGroup;
-import org.personalcontainers.cli.command.Subcommand;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.personalcontainers.cli.client.ApiClient;
+import org.personalcontainers.cli.client.Invocation;
+import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.command.PasswordPrompt;
+import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.declaration.CommandGroup;
+import org.personalcontainers.cli.output.HumanDurations;
+import org.personalcontainers.cli.output.TextTable;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.CallerIdentity;
+import org.personalcontainers.core.api.Enrollment;
+import org.personalcontainers.core.api.UserList;
+import org.personalcontainers.core.api.UserName;
+import org.personalcontainers.core.api.UserRole;
 
 /** The {@code pcctl user} command group. */
-public final class UserCommands implements CommandGroup {
-  @Override
-  public List<Subcommand<CliCommand>> commands() {
-    return List.of(
-        new Subcommand<>("add", "Add a user and print an enrollment code", new UserAddCommand()),
-        new Subcommand<>("ls", "List users", new UserListCommand()),
-        new Subcommand<>(
-            "enroll", "Print a new enrollment code for a user", new UserEnrollCommand()),
-        new Subcommand<>("update", "Change the role of a user", new UserUpdateCommand()),
-        new Subcommand<>("passwd", "Set the password of a user", new UserPasswdCommand()),
-        new Subcommand<>("totp", "Turn one-time codes on or off for a user", new UserTotpCommand()),
-        new Subcommand<>("rm", "Remove a user", new UserRemoveCommand()));
+public final class UserCommands {
+  private static final String STDIN = "--password-stdin";
+  private static final String OFF = "--off";
+
+  private UserCommands() {}
+
+  public static CommandGroup group() {
+    return new CommandGroup()
+        .add("add", "Add a user and print an enrollment code", UserCommands::addCommand)
+        .add("ls", "List users", UserCommands::listCommand)
+        .add(
+            "enroll", "Print a new enrollment code for a user", UserCommands::enrollmentCodeCommand)
+        .add("update", "Change the role of a user", UserCommands::updateCommand)
+        .add("passwd", "Set the password of a user", UserCommands::passwdCommand)
+        .add("totp", "Turn one-time codes on or off for a user", UserCommands::totpCommand)
+        .add("rm", "Remove a user", UserCommands::removeCommand);
+  }
+
+  private static CliCommand addCommand() {
+    return CliCommand.api("pcctl user add NAME --role ROLE [OPTIONS]")
+        .description(
+            """
+            A viewer can read the state of the cluster. A deployer can also manage their own stacks
+            and secrets. An admin can do everything.
+
+            The enrollment code for pcctl context add can be used once and expires after one hour.
+            Share it over a secure channel.
+            """)
+        .examples(
+            "pcctl user add anna --role admin",
+            "pcctl user add ci --role deployer",
+            "pcctl user add prometheus --metrics")
+        .add(UserOptions.roleOption("Role: viewer, deployer or admin"))
+        .add(UserOptions.metricsOption(), CliOptions.dryRun())
+        .argument("NAME", "User name")
+        .runs(UserCommands::add);
+  }
+
+  private static ExitCode add(Invocation cli) {
+    Enrollment.Purpose purpose = UserOptions.purpose(cli);
+    UserRole role =
+        purpose == Enrollment.Purpose.METRICS
+            ? UserOptions.role(cli).orElse(UserRole.VIEWER)
+            : UserOptions.requiredRole(cli);
+    return requestCode(
+        ApiEndpoints.ADD_USER
+            .with(ApiParameters.USER, UserOptions.name(cli))
+            .withBody(new UserList.AddRequest(role, purpose)),
+        cli);
+  }
+
+  private static CliCommand listCommand() {
+    return CliCommand.api("pcctl user ls [--output FORMAT]")
+        .description("Root and the pcctl group on a manager node are admins and are not listed.")
+        .examples("pcctl user ls", "pcctl user ls --output json")
+        .runs(UserCommands::list);
+  }
+
+  private static ExitCode list(Invocation cli) {
+    UserList response = cli.send(ApiEndpoints.LIST_USERS);
+    var rows = TextTable.builder("NAME", "ROLE", "CERTIFICATES", "TOKENS", "PASSWORD");
+    for (UserList.User user : response.users()) {
+      rows.add(
+          user.name().value(),
+          user.role().map(UserRole::label).orElse("unreadable; remove the user"),
+          String.valueOf(user.certificates()),
+          String.valueOf(user.tokens()),
+          (user.hasPassword() ? "yes" : "no") + (user.hasTotp() ? ", with TOTP" : ""));
+    }
+    return cli.print(response, rows.build());
+  }
+
+  private static CliCommand enrollmentCodeCommand() {
+    return CliCommand.api("pcctl user enroll NAME [OPTIONS]")
+        .description(
+            """
+            Use it to set up another device or to renew a certificate. The code can be used once,
+            expires after one hour and replaces an unused code. Existing certificates stay valid.
+            """)
+        .examples("pcctl user enroll anna", "pcctl user enroll prometheus --metrics")
+        .add(UserOptions.metricsOption(), CliOptions.dryRun())
+        .argument("NAME", "User name")
+        .runs(UserCommands::printEnrollmentCode);
+  }
+
+  private static ExitCode printEnrollmentCode(Invocation cli) {
+    return requestCode(
+        ApiEndpoints.CREATE_ENROLLMENT
+            .with(ApiParameters.USER, UserOptions.name(cli))
+            .withBody(new Enrollment.Request(UserOptions.purpose(cli))),
+        cli);
+  }
+
+  /** Sends the request and prints the enrollment code. */
+  private static ExitCode requestCode(ApiCall<?, Enrollment.Created> call, Invocation cli) {
+    Enrollment.Created created = cli.sendOrPreview(call);
+    List<List<String>> rows =
+        cli.isDryRun()
+            ? List.of(
+                List.of("user", created.name().value()),
+                List.of("code", "would be created and shown once"))
+            : List.of(
+                List.of("code", created.code()),
+                List.of(
+                    "valid for",
+                    "one use, within "
+                        + HumanDurations.format(Duration.ofSeconds(created.ttlSeconds()))),
+                List.of(
+                    "to use it, run",
+                    "pcctl context add NAME " + LeaderAddress.of(cli.client()).url()));
+    return cli.print(created, new TextTable(rows));
+  }
+
+  private static CliCommand updateCommand() {
+    return CliCommand.api("pcctl user update NAME --role ROLE [OPTIONS]")
+        .description("The new role applies immediately, and also limits the user's tokens.")
+        .examples("pcctl user update anna --role deployer")
+        .add(UserOptions.roleOption("New role: viewer, deployer or admin"))
+        .add(CliOptions.dryRun())
+        .argument("NAME", "User name")
+        .runs(UserCommands::update);
+  }
+
+  private static ExitCode update(Invocation cli) {
+    UserName name = UserOptions.name(cli);
+    UserRole role = UserOptions.requiredRole(cli);
+    cli.sendOrPreview(
+        ApiEndpoints.SET_USER_ROLE
+            .with(ApiParameters.USER, name)
+            .withBody(new UserList.RoleChange(role)));
+    String verb = cli.isDryRun() ? " would have" : " now has";
+    return cli.printMessage(
+        "user", name.value(), "User " + name + verb + " the " + role.label() + " role.");
+  }
+
+  private static CliCommand passwdCommand() {
+    return CliCommand.api("pcctl user passwd [NAME] [OPTIONS]")
+        .description(
+            """
+            A password is needed only to log in to the web UI or the API without a link,
+            certificate or token. It must have at least 12 characters. Setting it ends the user's
+            sessions. Only an admin can set the password of another user.
+            """)
+        .examples("pcctl user passwd", "pcctl user passwd anna --password-stdin < password.txt")
+        .flag("Read the password from standard input", STDIN)
+        .add(CliOptions.dryRun())
+        .optionalArgument("NAME", "User name (default: your own)")
+        .runs(UserCommands::passwd);
+  }
+
+  private static ExitCode passwd(Invocation cli) {
+    // Fails before the password prompt if there is no cluster.
+    ApiClient client = cli.client();
+    UserName name = cli.hasArgument(0) ? UserOptions.name(cli) : ownName(client);
+    var change = new UserList.PasswordChange(readPassword(name, cli), Optional.empty());
+    cli.sendOrPreview(ApiEndpoints.SET_PASSWORD.with(ApiParameters.USER, name).withBody(change));
+    String result = cli.isDryRun() ? " would be set." : " set.";
+    return cli.printMessage("user", name.value(), "Password of user " + name + result);
+  }
+
+  private static UserName ownName(ApiClient client) {
+    CallerIdentity caller = client.send(ApiEndpoints.WHOAMI);
+    if (caller.method() == CallerIdentity.Method.LOCAL) {
+      throw CliException.invalidInput(
+          "the local account \""
+              + caller.name()
+              + "\" is not a cluster user\n"
+              + "To name the user, run: pcctl user passwd NAME");
+    }
+    return new UserName(caller.name());
+  }
+
+  private static String readPassword(UserName name, Invocation cli) {
+    if (cli.isSet(STDIN)) {
+      return cli.console().readLine().orElse("");
+    }
+    if (!PasswordPrompt.isInteractive(cli.console())) {
+      throw CliException.invalidInput(
+          "cannot prompt for the password without a terminal\n"
+              + "To read it from standard input, pass "
+              + STDIN
+              + ".");
+    }
+    String password = PasswordPrompt.read("New password for " + name + ": ", cli.console());
+    PasswordPrompt.confirm(password, cli.console());
+    return password;
+  }
+
+  private static CliCommand totpCommand() {
+    return CliCommand.api("pcctl user totp NAME [OPTIONS]")
+        .description(
+            """
+            Prints a key for an authenticator app, and asks for its first code. From then on, a
+            login with the password also needs a code. Certificates, tokens and login links do not.
+            """)
+        .examples("pcctl user totp anna", "pcctl user totp anna --off")
+        .flag("Turn the codes off, for example after the device was lost", OFF)
+        .add(CliOptions.dryRun())
+        .argument("NAME", "User name")
+        .runs(UserCommands::totp);
+  }
+
+  private static ExitCode totp(Invocation cli) {
+    UserName name = UserOptions.name(cli);
+    boolean off = cli.isSet(OFF);
+    var disable = ApiEndpoints.DISABLE_TOTP.with(ApiParameters.USER, name);
+    // The dry run finds an unknown user before the prompt.
+    cli.sendOrPreview(off ? disable : disable.dryRun());
+    if (!off && !cli.isDryRun()) {
+      String secret =
+          new SecureRandom()
+              .ints(32, 0, 32)
+              .mapToObj(i -> UserList.TotpSetup.ALPHABET.substring(i, i + 1))
+              .collect(Collectors.joining());
+      cli.err()
+          .println(
+              "Add this key to your authenticator app: "
+                  + secret
+                  + "\nThen enter the code that it shows:");
+      cli.send(
+          ApiEndpoints.ENABLE_TOTP
+              .call(new UserList.TotpSetup(secret, cli.console().readLine().orElse("")))
+              .with(ApiParameters.USER, name));
+    }
+    return cli.printMessage(
+        "user",
+        name.value(),
+        "One-time codes "
+            + (cli.isDryRun() ? "would be " : "are ")
+            + (off ? "off" : "on")
+            + " for user "
+            + name
+            + ".");
+  }
+
+  private static CliCommand removeCommand() {
+    return CliCommand.api("pcctl user rm NAME [OPTIONS]")
+        .description(
+            """
+            Within seconds, all managers reject the user's certificates, tokens and password.
+            Stacks that the user has deployed keep running.
+            """)
+        .examples("pcctl user rm anna", "pcctl user rm anna --dry-run")
+        .add(CliOptions.yes(), CliOptions.dryRun())
+        .argument("NAME", "User name")
+        .runs(UserCommands::remove);
+  }
+
+  private static ExitCode remove(Invocation cli) {
+    UserName name = UserOptions.name(cli);
+    return UserOptions.remove(
+        "User", name.value(), ApiEndpoints.REMOVE_USER.with(ApiParameters.USER, name), cli);
   }
 }

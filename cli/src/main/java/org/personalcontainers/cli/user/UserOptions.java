@@ -3,21 +3,15 @@ package org.personalcontainers.cli.user;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import org.personalcontainers.cli.change.ConfirmationPrompt;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.cli.output.MessageOutput;
-import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The options and steps that the user and token commands share. */
 public final class UserOptions {
@@ -35,16 +29,12 @@ public final class UserOptions {
         "Make the code valid for a certificate that only reads metrics", METRICS);
   }
 
-  static Optional<String> value(ParseResult args, String option) {
-    return Optional.ofNullable(args.matchedOptionValue(option, null));
+  static Optional<UserRole> role(Invocation cli) {
+    return cli.option(ROLE).map(UserOptions::parseRole);
   }
 
-  static Optional<UserRole> role(ParseResult args) {
-    return value(args, ROLE).map(UserOptions::parseRole);
-  }
-
-  static UserRole requiredRole(ParseResult args) {
-    return role(args)
+  static UserRole requiredRole(Invocation cli) {
+    return role(cli)
         .orElseThrow(
             () -> CliException.invalidInput(ROLE + " is required: use viewer, deployer or admin"));
   }
@@ -59,12 +49,12 @@ public final class UserOptions {
                     "invalid role \"" + text + "\": expected viewer, deployer or admin"));
   }
 
-  static Enrollment.Purpose purpose(ParseResult args) {
-    return CliOptions.isSet(args, METRICS) ? Enrollment.Purpose.METRICS : Enrollment.Purpose.API;
+  static Enrollment.Purpose purpose(Invocation cli) {
+    return cli.isSet(METRICS) ? Enrollment.Purpose.METRICS : Enrollment.Purpose.API;
   }
 
-  static UserName name(ParseResult args) {
-    return parseName(args.matchedPositionalValue(0, ""));
+  static UserName name(Invocation cli) {
+    return parseName(cli.argument(0));
   }
 
   public static UserName parseName(String text) {
@@ -75,32 +65,19 @@ public final class UserOptions {
     }
   }
 
-  static boolean isDryRun(ParseResult args) {
-    return CliOptions.isSet(args, CliOptions.DRY_RUN);
-  }
-
-  /** Sends the request, as a dry run if the option is set. */
-  static <R> R send(ApiClient client, ApiCall<?, R> call, ParseResult args) {
-    return client.send(isDryRun(args) ? call.dryRun() : call);
-  }
-
   /** Removes a user or token after a confirmation. */
-  static ExitCode remove(
-      String kind, String name, ApiCall<?, ?> call, ParseResult args, CliConsole console) {
-    OutputFormat format = OutputFormat.of(args);
+  static ExitCode remove(String kind, String name, ApiCall<?, ?> call, Invocation cli) {
     String noun = kind.toLowerCase(Locale.ROOT);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      client.send(call.dryRun());
-      if (!isDryRun(args)) {
-        String question = "Remove " + noun + " " + name + " from cluster " + client.cluster() + "?";
-        if (ConfirmationPrompt.confirm(question, args, console) == ConfirmationPrompt.Choice.NO) {
-          return ExitCode.FAILURE;
-        }
-        client.send(call);
+    cli.send(call.dryRun());
+    if (!cli.isDryRun()) {
+      String question =
+          "Remove " + noun + " " + name + " from cluster " + cli.client().cluster() + "?";
+      if (!cli.confirm(question)) {
+        return ExitCode.FAILURE;
       }
+      cli.send(call);
     }
-    String result = isDryRun(args) ? " would be removed." : " removed.";
-    MessageOutput.of(noun, name, kind + " " + name + result).print(console.out(), format);
-    return ExitCode.SUCCESS;
+    String result = cli.isDryRun() ? " would be removed." : " removed.";
+    return cli.printMessage(noun, name, kind + " " + name + result);
   }
 }

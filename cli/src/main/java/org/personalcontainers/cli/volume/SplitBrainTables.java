@@ -2,7 +2,6 @@ package org.personalcontainers.cli.volume;
 
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.personalcontainers.cli.output.StateLabels;
@@ -24,25 +23,23 @@ final class SplitBrainTables {
     if (list.files().isEmpty()) {
       return List.of(text("No files in split-brain were found in volume " + volume + "."));
     }
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("PATH", "CONFLICT", "NODE", "SIZE", "MODIFIED", "MODE", "OWNER"));
+    var rows = TextTable.builder("PATH", "CONFLICT", "NODE", "SIZE", "MODIFIED", "MODE", "OWNER");
     for (SplitBrainList.File file : list.files()) {
       for (SplitBrainList.Version version : file.versions()) {
         BrickFileReport.Attributes attributes = version.attributes();
         boolean first = version.equals(file.versions().getFirst());
         rows.add(
-            List.of(
-                first ? file.path().value() : "",
-                first ? describe(file.conflict()) : "",
-                version.node().value(),
-                size(attributes),
-                TIME.format(attributes.modified()),
-                attributes.mode(),
-                attributes.uid() + ":" + attributes.gid()));
+            first ? file.path().value() : "",
+            first ? describe(file.conflict()) : "",
+            version.node().value(),
+            size(attributes),
+            TIME.format(attributes.modified()),
+            attributes.mode(),
+            attributes.uid() + ":" + attributes.gid());
       }
     }
     return List.of(
-        new TextTable(rows),
+        rows.build(),
         text(
             "To keep one version, run: pcctl volume resolve "
                 + volume
@@ -50,23 +47,20 @@ final class SplitBrainTables {
   }
 
   static List<TextTable> of(SplitBrainResolution resolution) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("PATH", "KEEP", "SIZE", "MODIFIED"));
+    var rows = TextTable.builder("PATH", "KEEP", "SIZE", "MODIFIED");
     for (SplitBrainResolution.Kept kept : resolution.kept()) {
       BrickFileReport.Attributes attributes = kept.version().attributes();
       rows.add(
-          List.of(
-              kept.path().value(),
-              kept.version().node().value(),
-              size(attributes),
-              TIME.format(attributes.modified())));
+          kept.path().value(),
+          kept.version().node().value(),
+          size(attributes),
+          TIME.format(attributes.modified()));
     }
-    List<List<String>> saved = new ArrayList<>();
-    saved.add(List.of("Before they are overwritten, the other versions are saved in:"));
+    var saved = TextTable.builder("Before they are overwritten, the other versions are saved in:");
     resolution
         .savedIn()
-        .forEach(directory -> saved.add(List.of("  " + directory.node() + ":" + directory.path())));
-    return List.of(new TextTable(rows), new TextTable(saved));
+        .forEach(directory -> saved.add("  " + directory.node() + ":" + directory.path()));
+    return List.of(rows.build(), saved.build());
   }
 
   private static String describe(SplitBrainList.Conflict conflict) {
@@ -86,6 +80,6 @@ final class SplitBrainTables {
   }
 
   private static TextTable text(String line) {
-    return new TextTable(List.of(List.of(line)));
+    return TextTable.ofRow(line);
   }
 }

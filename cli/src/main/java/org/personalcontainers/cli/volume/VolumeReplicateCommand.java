@@ -1,23 +1,19 @@
 package org.personalcontainers.cli.volume;
 
 import java.io.PrintStream;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.personalcontainers.cli.change.ConfirmationPrompt;
-import org.personalcontainers.cli.change.SpecChangeFlow;
-import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.cli.client.EndpointResolver;
-import org.personalcontainers.cli.command.CliCommand;
-import org.personalcontainers.cli.command.CliConsole;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiEndpoints;
@@ -30,28 +26,27 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectoryContents;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
 
 /** {@code pcctl volume replicate}. */
-final class VolumeReplicateCommand implements CliCommand {
+final class VolumeReplicateCommand {
   private static final String FROM = "--from";
 
-  @Override
-  public CommandSpec spec() {
-    return SpecChangeFlow.helpPage(
-            "pcctl volume replicate VOLUME [--from NODE] [OPTIONS]",
-            List.of(
-                "Copies one node's files to two other nodes, and compares their checksums. The",
-                "services that use the volume restart once, and can then run on any node.",
-                "No file is deleted."),
-            List.of(
-                "pcctl volume replicate docker --dry-run",
-                "pcctl volume replicate docker",
-                "pcctl volume replicate docker --from pi1"))
-        .addPositional(
+  private VolumeReplicateCommand() {}
+
+  static CliCommand command() {
+    return CliCommand.change("pcctl volume replicate VOLUME [--from NODE] [OPTIONS]")
+        .description(
+            """
+            Copies one node's files to two other nodes, and compares their checksums. The services
+            that use the volume restart once, and can then run on any node. No file is deleted.
+            """)
+        .examples(
+            "pcctl volume replicate docker --dry-run",
+            "pcctl volume replicate docker",
+            "pcctl volume replicate docker --from pi1")
+        .add(
             PositionalParamSpec.builder()
                 .paramLabel("VOLUME")
                 .arity("1")
@@ -59,94 +54,80 @@ final class VolumeReplicateCommand implements CliCommand {
                 .type(String.class)
                 .description("Name of the volume")
                 .build())
-        .addOption(
+        .add(
             OptionSpec.builder(FROM)
                 .paramLabel("NODE")
                 .type(String.class)
                 .description("Replicate this node's files; required if several nodes have files")
-                .build());
+                .build())
+        .runs(VolumeReplicateCommand::run);
   }
 
-  @Override
-  public ExitCode run(ParseResult args, CliConsole console) {
-    VolumeName volume = new VolumeName(args.matchedPositionalValue(0, ""));
+  private static ExitCode run(Invocation cli) {
+    VolumeName volume = new VolumeName(cli.argument(0));
     Optional<NodeName> from =
-        Optional.of(args.matchedOptionValue(FROM, ""))
-            .filter(name -> !name.isEmpty())
-            .map(NodeName::new);
+        Optional.of(cli.option(FROM, "")).filter(name -> !name.isEmpty()).map(NodeName::new);
     var call = ApiEndpoints.REPLICATE_VOLUME.with(ApiParameters.VOLUME, volume);
-    OutputFormat format = OutputFormat.of(args);
-    boolean dryRun = CliOptions.isSet(args, CliOptions.DRY_RUN);
-    try (ApiClient client = new EndpointResolver(console).manager(args)) {
-      ReplicationPlan plan =
-          client.send(
-              call.with(ApiParameters.DRY_RUN, true).withBody(new ReplicationPlan.Request(from)));
-      if (dryRun || format == OutputFormat.TABLE) {
-        print(plan, console.out(), format);
-      } else {
-        print(plan, console.err(), OutputFormat.TABLE);
-      }
-      if (plan.source().isEmpty()) {
-        throw CliException.invalidInput(
-            ("several nodes have files in volume \"%s\", and only one node's files can be replicated; nothing was changed\n"
-                    + "Choose a node with: %s. The other directories are kept.")
-                .formatted(
-                    volume,
-                    client.withContext("pcctl volume replicate " + volume + " --from NODE")));
-      }
-      if (dryRun) {
-        return ExitCode.SUCCESS;
-      }
-      if (ConfirmationPrompt.confirm("Replicate volume \"" + volume + "\"?", args, console)
-          == ConfirmationPrompt.Choice.NO) {
-        return ExitCode.FAILURE;
-      }
-      ReplicationPlan started =
-          client.send(call.withBody(new ReplicationPlan.Request(plan.source())));
-      if (CliOptions.isSet(args, CliOptions.NO_WAIT)) {
-        TextTable hint =
-            new TextTable(
-                List.of(
-                    List.of(
-                        "To follow it, run: "
-                            + client.withContext(
-                                "pcctl operation show "
-                                    + started.operation().orElseThrow()
-                                    + " --watch"))));
-        new ResponseOutput<>(JsonCodec.of(ReplicationPlan.class), started, List.of(hint))
-            .print(console.out(), format);
-        return ExitCode.SUCCESS;
-      }
-      ExitCode code =
-          new OperationWatcher(client, args, console).watch(started.operation().orElseThrow());
-      if (code == ExitCode.SUCCESS) {
-        started.localVolumes().forEach(name -> offerMove(client, name, args, console));
-      }
-      return code;
+    boolean dryRun = cli.isDryRun();
+    ReplicationPlan plan =
+        cli.send(
+            call.with(ApiParameters.DRY_RUN, true).withBody(new ReplicationPlan.Request(from)));
+    if (dryRun || cli.printsTables()) {
+      print(plan, cli.out(), cli.format());
+    } else {
+      print(plan, cli.err(), OutputFormat.TABLE);
     }
+    if (plan.source().isEmpty()) {
+      throw CliException.invalidInput(
+          ("several nodes have files in volume \"%s\", and only one node's files can be replicated; nothing was changed\n"
+                  + "Choose a node with: %s. The other directories are kept.")
+              .formatted(
+                  volume,
+                  cli.client().withContext("pcctl volume replicate " + volume + " --from NODE")));
+    }
+    if (dryRun) {
+      return ExitCode.SUCCESS;
+    }
+    if (!cli.confirm("Replicate volume \"" + volume + "\"?")) {
+      return ExitCode.FAILURE;
+    }
+    ReplicationPlan started = cli.send(call.withBody(new ReplicationPlan.Request(plan.source())));
+    if (cli.isSet(CliOptions.NO_WAIT)) {
+      TextTable hint =
+          TextTable.ofRow(
+              "To follow it, run: "
+                  + cli.client()
+                      .withContext(
+                          "pcctl operation show "
+                              + started.operation().orElseThrow()
+                              + " --watch"));
+      return cli.print(started, hint);
+    }
+    ExitCode code = new OperationWatcher(cli).watch(started.operation().orElseThrow());
+    if (code == ExitCode.SUCCESS) {
+      started.localVolumes().forEach(name -> offerMove(name, cli));
+    }
+    return code;
   }
 
   /** A move stops its stack, so the confirmation of the replication does not cover it. */
-  private static void offerMove(
-      ApiClient client, String name, ParseResult args, CliConsole console) {
-    console.warn(
+  private static void offerMove(String name, Invocation cli) {
+    cli.warn(
         "volume %s is still on one node only; to replicate it too, run: %s"
-            .formatted(name, client.withContext("pcctl volume move " + name + " --to block")));
-    if (console.isTerminal()
-        && !CliOptions.isSet(args, CliOptions.YES)
-        && OutputFormat.of(args) == OutputFormat.TABLE) {
+            .formatted(
+                name, cli.client().withContext("pcctl volume move " + name + " --to block")));
+    if (cli.console().isTerminal() && !cli.isSet(CliOptions.YES) && cli.printsTables()) {
       try {
         var request = new VolumeMove.Request(Optional.of(StorageKind.BLOCK), Optional.empty());
-        VolumeMoveCommand.move(client, name, request, args, console);
+        VolumeMoveCommand.move(name, request, cli);
       } catch (CliException refused) {
-        console.warn(String.valueOf(refused.getMessage()));
+        cli.warn(String.valueOf(refused.getMessage()));
       }
     }
   }
 
   private static void print(ReplicationPlan plan, PrintStream out, OutputFormat format) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NODE", "DIRECTORY", "FILES", "SIZE", "LAST CHANGE"));
+    var rows = TextTable.builder("NODE", "DIRECTORY", "FILES", "SIZE", "LAST CHANGE");
     plan.directories().forEach(directory -> rows.add(row(directory)));
     TextTable actions =
         new TextTable(
@@ -154,8 +135,7 @@ final class VolumeReplicateCommand implements CliCommand {
                 .flatMap(source -> actions(plan, source).stream())
                 .map(List::of)
                 .toList());
-    new ResponseOutput<>(
-            JsonCodec.of(ReplicationPlan.class), plan, List.of(new TextTable(rows), actions))
+    new ResponseOutput<>(JsonCodec.of(ReplicationPlan.class), plan, List.of(rows.build(), actions))
         .print(out, format);
   }
 
@@ -167,10 +147,7 @@ final class VolumeReplicateCommand implements CliCommand {
         directory.path().value(),
         bound + contents.files(),
         bound + ByteSizes.format(contents.bytes()),
-        contents
-            .lastChange()
-            .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
-            .orElse("-"));
+        contents.lastChange().map(StateLabels::time).orElse("-"));
   }
 
   private static List<String> actions(ReplicationPlan plan, NodeName source) {

@@ -26,7 +26,7 @@ final class VolumeStatusTables {
       tables.add(FindingLines.table(HealthReport.of(status.time(), item.findings())));
     }
     if (!status.named().isEmpty()) {
-      tables.add(VolumeListCommand.namedTable(status.named()));
+      tables.add(VolumeCommands.namedTable(status.named()));
     }
     return tables;
   }
@@ -46,26 +46,23 @@ final class VolumeStatusTables {
 
   private static TextTable summary(VolumeStatusList.Item item, Optional<Long> ageSeconds) {
     VolumeList.Volume volume = item.volume();
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("Volume:", volume.name().value()));
-    rows.add(List.of("Type:", VolumeListCommand.type(volume)));
-    rows.add(
-        List.of("Health:", item.health().name().replace('_', '-') + StateLabels.age(ageSeconds)));
-    rows.add(
-        List.of("Capacity:", item.capacity().map(VolumeStatusTables::describe).orElse("unknown")));
+    var rows = TextTable.builder();
+    rows.add("Volume:", volume.name().value());
+    rows.add("Type:", VolumeCommands.type(volume));
+    rows.add("Health:", item.health().name().replace('_', '-') + StateLabels.age(ageSeconds));
+    rows.add("Capacity:", item.capacity().map(VolumeStatusTables::describe).orElse("unknown"));
     if (volume.replication().isPresent()) {
       boolean counted = volume.pendingHeals().flatMap(Fact::ifKnown).isPresent();
       rows.add(
-          List.of(
-              "Heal:",
-              item.heal()
-                  .map(VolumeStatusTables::describe)
-                  .orElse(counted ? "no files pending" : "unknown")));
+          "Heal:",
+          item.heal()
+              .map(VolumeStatusTables::describe)
+              .orElse(counted ? "no files pending" : "unknown"));
     }
     item.operation()
         .map(running -> running.id() + " (" + running.description() + "): " + running.phase())
-        .ifPresent(text -> rows.add(List.of("Operation:", text)));
-    return new TextTable(rows);
+        .ifPresent(text -> rows.add("Operation:", text));
+    return rows.build();
   }
 
   private static String describe(VolumeStatusList.Capacity space) {
@@ -88,8 +85,7 @@ final class VolumeStatusTables {
 
   private static TextTable components(VolumeStatusList.Item item) {
     VolumeList.Volume volume = item.volume();
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NODE", "COMPONENT", "PATH", "AVAILABLE", "STATUS"));
+    var rows = TextTable.builder("NODE", "COMPONENT", "PATH", "AVAILABLE", "STATUS");
     for (VolumeList.Brick brick : volume.bricks()) {
       String component =
           volume
@@ -102,19 +98,18 @@ final class VolumeStatusTables {
               .orElse("directory");
       VolumeStatusList.Capacity disk = item.disks().get(brick.node());
       rows.add(
-          List.of(
-              brick.node().value(),
-              component,
-              brick.path().value(),
-              disk == null ? "-" : ByteSizes.format(disk.availableBytes()),
-              StateLabels.ofConstant(brick.state().name())));
+          brick.node().value(),
+          component,
+          brick.path().value(),
+          disk == null ? "-" : ByteSizes.format(disk.availableBytes()),
+          StateLabels.ofConstant(brick.state().name()));
     }
     for (VolumeList.NodeMount mount : volume.mounts()) {
       String state =
           StateLabels.of(StateLabels.describe(mount.state()))
               + mount.reason().map(reason -> ": " + reason).orElse("");
-      rows.add(List.of(mount.node().value(), "mount", volume.mount().value(), "-", state));
+      rows.add(mount.node().value(), "mount", volume.mount().value(), "-", state);
     }
-    return new TextTable(rows);
+    return rows.build();
   }
 }

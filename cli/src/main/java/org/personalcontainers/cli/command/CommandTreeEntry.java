@@ -1,4 +1,0 @@
-package org.personalcontainers.cli.command;
-
-/** An entry in the command tree: a command group or a command. */
-public sealed interface CommandTreeEntry permits CommandGroup, CliCommand {}
