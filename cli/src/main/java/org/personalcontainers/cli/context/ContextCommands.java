@@ -185,6 +185,7 @@ public final class ContextCommands {
     return ExitCode.SUCCESS;
   }
 
+  /** Call this before removing a context, because its URL cannot be read afterwards. */
   private static MessageOutput message(ClusterContext context, String message) {
     return message(context.name(), context.url(), message);
   }
