@@ -143,23 +143,26 @@ public final class Invocation implements AutoCloseable {
   }
 
   /** Sends the request and prints the response. */
-  public <R extends Record> ExitCode query(
-      ApiCall<?, R> call, Function<R, List<TextTable>> tables) {
+  public <R> ExitCode query(ApiCall<?, R> call, Function<R, List<TextTable>> tables) {
     R response = send(call);
     return print(response, tables.apply(response));
   }
 
-  public ExitCode print(Record value, TextTable... tables) {
+  public ExitCode print(Object value, TextTable... tables) {
     return print(value, List.of(tables));
   }
 
-  /** Prints the tables, or the value as JSON or YAML. */
-  public ExitCode print(Record value, List<TextTable> tables) {
+  /**
+   * Prints the tables, or the value as JSON or YAML. The value must be a record. With {@code
+   * Record} as the parameter type, the bytecode verifier would load all response classes at
+   * startup.
+   */
+  public ExitCode print(Object value, List<TextTable> tables) {
     output(value.getClass(), value, tables).print(out(), format());
     return ExitCode.SUCCESS;
   }
 
-  private static <T> ResponseOutput<T> output(Class<T> type, Record value, List<TextTable> tables) {
+  private static <T> ResponseOutput<T> output(Class<T> type, Object value, List<TextTable> tables) {
     return new ResponseOutput<>(JsonCodec.large(type), type.cast(value), tables);
   }
 
