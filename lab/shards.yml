@@ -189,6 +189,9 @@ drills-load:
   - drill adopt
   - drill killed-bootstrap
 
+soak:
+  - drill soak
+
 simulator:
   - sim --seeds 10000
 

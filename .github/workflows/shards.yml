@@ -44,6 +44,7 @@ jobs:
           - drills-databases
           - drills-recovery
           - drills-load
+          - soak
           - simulator
     runs-on: ubuntu-24.04
     # Each job also builds the packages and the images that its tests need.

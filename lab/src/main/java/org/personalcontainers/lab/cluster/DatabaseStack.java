@@ -143,6 +143,11 @@ public final class DatabaseStack implements AutoCloseable {
     return await(database.toString(), "to commit", writer -> writer.lastNanos() - start > 0);
   }
 
+  public boolean hasCommittedWithin(Database database, Duration period) {
+    return System.nanoTime() - log.writers(database.toString()).getLast().lastNanos()
+        < period.toNanos();
+  }
+
   /** Waits until a later writer commits on any node. */
   public Writer awaitRestart(Writer old) {
     return await(old.database(), "to start again", writer -> !writer.id().equals(old.id()));

@@ -38,26 +38,40 @@ public final class RequestStream implements AutoCloseable {
 
   public RequestStream(RealLab lab) {
     this.lab = lab;
-    this.address = lab.nodes().getFirst().address().replaceFirst("\\d+$", "9");
-    LabStack.loadImages(lab, "traefik", DatabaseStack.SQLITE_IMAGE);
-    LabStack.pcctl(lab, "stack deploy core --yes --set DOMAIN=lab.test");
-    LabStack.pcctl(lab, "cluster vip " + address + " --yes");
-    new LabStack(lab, "web").deploy(COMPOSE);
+    this.address = deploy(lab);
     awaitAnswer();
     this.client =
         PeriodicTask.every(Duration.ofMillis(250), "request the app", failures::add, this::probe);
   }
 
+  /** Deploys the ingress, the floating address and the app. Returns the address. */
+  public static String deploy(RealLab lab) {
+    String address = lab.nodes().getFirst().address().replaceFirst("\\d+$", "9");
+    LabStack.loadImages(lab, "traefik", DatabaseStack.SQLITE_IMAGE);
+    LabStack.pcctl(lab, "stack deploy core --yes --set DOMAIN=lab.test");
+    LabStack.pcctl(lab, "cluster vip " + address + " --yes");
+    new LabStack(lab, "web").deploy(COMPOSE);
+    return address;
+  }
+
   private CommandResult request() {
+    return request(address, "web", "/");
+  }
+
+  /** Sends the password of {@link CounterApp}, which other apps ignore. */
+  public static CommandResult request(String address, String stack, String path) {
+    String host = stack + ".lab.test";
     return HostCommand.of(
             "curl",
             "-ksSf",
             "-m5",
             "--noproxy",
             "*",
+            "-u",
+            "admin:" + CounterApp.PASSWORD,
             "--resolve",
-            "web.lab.test:443:" + address,
-            "https://web.lab.test/")
+            host + ":443:" + address,
+            "https://" + host + path)
         .run();
   }
 

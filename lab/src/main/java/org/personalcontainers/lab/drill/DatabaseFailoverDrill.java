@@ -104,7 +104,7 @@ record DatabaseFailoverDrill(List<DatabaseFault> faults, boolean withoutFence) i
   }
 
   /** After the restart, the databases read from the bricks instead of their node's cache. */
-  private static void verifyCopies(DrillContext context, DatabaseStack databases) {
+  static void verifyCopies(DrillContext context, DatabaseStack databases) {
     BlockStoreProbe store = new BlockStoreProbe(context.lab());
     databases.stack().stop();
     store.awaitHealed();

@@ -116,6 +116,12 @@ public final class DrillCommand implements Callable<Integer> {
   private boolean withoutFence;
 
   @Option(
+      names = "--minutes",
+      paramLabel = "N",
+      description = "For the soak drill: its duration (default: 120, or 12 with --short).")
+  private Optional<Long> minutes = Optional.empty();
+
+  @Option(
       names = "--short",
       description = "Run the short variant of a long drill: fewer rounds, faults or minutes.")
   private boolean shortRun;
@@ -153,7 +159,11 @@ public final class DrillCommand implements Callable<Integer> {
         new DatabaseFailoverDrill(
             faultsOf(DatabaseFailoverDrill.NAME).stream().map(DatabaseFault::named).toList(),
             withoutFence);
-    return Stream.of(DRILLS, LONG_DRILLS, List.of(databases, health)).flatMap(List::stream);
+    return Stream.of(
+            DRILLS,
+            LONG_DRILLS,
+            List.of(databases, health, new SoakDrill(minutes.map(Duration::ofMinutes))))
+        .flatMap(List::stream);
   }
 
   private List<String> faultsOf(String drill) {

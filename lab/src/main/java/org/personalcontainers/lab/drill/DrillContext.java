@@ -40,6 +40,10 @@ final class DrillContext {
     this.shortRun = shortRun;
   }
 
+  DrillContext withLog(ProgressReporter other) {
+    return new DrillContext(lab, other, seed, shortRun);
+  }
+
   /** Returns the seed that makes random choices repeatable. */
   long seed() {
     return seed;

@@ -80,14 +80,14 @@ final class KillProcessesDrill implements Drill {
         "killed " + victim.description() + " on " + node + ", " + REPETITIONS + " times");
   }
 
-  private static String kill(DrillContext context, RealNode node, TargetProcess victim) {
+  static String kill(DrillContext context, RealNode node, TargetProcess victim) {
     String oldPid = victim.pidOn(node);
     context.check(victim.isRunningOn(node), victim.description() + " is not running on " + node);
     node.output("kill", "-KILL", oldPid);
     return oldPid;
   }
 
-  private static void awaitRestart(
+  static void awaitRestart(
       DrillContext context, RealNode node, TargetProcess victim, String oldPid) {
     context.await(
         TIMEOUT,

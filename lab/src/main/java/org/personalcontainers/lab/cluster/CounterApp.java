@@ -1,7 +1,5 @@
 package org.personalcontainers.lab.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.personalcontainers.lab.real.Await;
+import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 
@@ -111,7 +110,10 @@ enum CounterApp {
           return Objects.requireNonNull(answer.get()).matches("\\d+\\s\\d+ " + note);
         });
     String[] fields = Objects.requireNonNull(answer.get()).split("\\s", -1);
-    assertEquals(fields[0], fields[1], "the number of rows and the highest number of " + this);
+    if (!fields[0].equals(fields[1])) {
+      throw new LabException(
+          "%s has %s rows up to number %s".formatted(this, fields[0], fields[1]));
+    }
     return Long.parseLong(fields[0]);
   }
 
