@@ -37,6 +37,9 @@ final class AgentSession implements AutoCloseable {
    */
   private static final int MAX_IDLE_CONNECTIONS = 4;
 
+  /** The client does not reuse an older connection, which would only keep its buffers. */
+  private static final long MAX_IDLE_MILLIS = 60_000;
+
   private static final StepResult LEASE_EXPIRED =
       new StepResult.Retry(
           "the leader could not confirm its leadership in time, so the step was not sent");
@@ -56,6 +59,7 @@ final class AgentSession implements AutoCloseable {
   private Optional<PendingObservation> queued = Optional.empty();
   private ObserveState observeState = ObserveState.IDLE;
   private int stepsInFlight;
+  private long lastStepAt;
   private boolean closed;
 
   /** An observation request that has not started yet. */
@@ -97,6 +101,10 @@ final class AgentSession implements AutoCloseable {
 
   /** Runs one observation at a time. Of the waiting requests, only the latest gets a result. */
   void observe(Fence fence, long since, Consumer<ObserveResult> callback) {
+    if (clock.now() - lastStepAt > MAX_IDLE_MILLIS) {
+      idle.forEach(BoundedHttpClient::close);
+      idle.clear();
+    }
     PendingObservation request = new PendingObservation(fence, since, callback);
     switch (observeState) {
       case IDLE -> startObserve(request);
@@ -196,6 +204,7 @@ final class AgentSession implements AutoCloseable {
   private void complete(
       BoundedHttpClient client, StepResult result, Consumer<StepResult> callback) {
     stepsInFlight--;
+    lastStepAt = clock.now();
     if (!closed && idle.size() < MAX_IDLE_CONNECTIONS) {
       idle.addFirst(client);
     } else {

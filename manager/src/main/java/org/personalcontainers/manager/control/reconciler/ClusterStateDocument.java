@@ -14,6 +14,11 @@ public final class ClusterStateDocument {
 
   private static final JsonCodec<ClusterState> CODEC = JsonCodec.stored(ClusterState.class);
 
+  private record Decoded(DocumentContent content, ClusterState state) {}
+
+  /** The state grows with the cluster, and is read for each connection, step and request. */
+  private static volatile Optional<Decoded> last = Optional.empty();
+
   private ClusterStateDocument() {}
 
   /**
@@ -29,7 +34,12 @@ public final class ClusterStateDocument {
    * because a partial state is not safe to use.
    */
   public static ClusterState read(StoredDocument document) {
-    return CODEC.read(document.content().bytes());
+    DocumentContent content = document.content();
+    Decoded decoded =
+        last.filter(it -> it.content().equals(content))
+            .orElseGet(() -> new Decoded(content, CODEC.read(content.bytes())));
+    last = Optional.of(decoded);
+    return decoded.state();
   }
 
   /** Returns the state that this Raft member has applied, or empty before bootstrap. */
