@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
       DeployBench.class,
       FailoverBench.class,
       IdleBench.class,
+      ScaleBench.class,
       StorageBench.class,
       BackupBench.class
     })

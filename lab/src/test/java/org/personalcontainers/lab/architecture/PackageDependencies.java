@@ -498,7 +498,7 @@ record PackageDependencies(String root) {
                   "manager.control.state",
                   "manager.store",
                   "manager.store.secret")),
-          Map.entry("lab.bench", Set.of("lab.cluster", "lab.real")),
+          Map.entry("lab.bench", Set.of("lab.cluster", "lab.real", "lab.sim.world")),
           Map.entry("lab.cluster", Set.of("lab.image", "lab.real")),
           Map.entry("lab.drill", Set.of("lab.cluster", "lab.image", "lab.security", "lab.real")),
           Map.entry("lab.security", Set.of("lab.cluster", "lab.real")),

@@ -1,6 +1,7 @@
 package org.personalcontainers.lab.sim.world;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.port.DockerDaemon;
@@ -15,6 +16,7 @@ import org.personalcontainers.core.spec.VolumeName;
 public final class Machine {
   private final World world;
   private final NodeName name;
+  private Optional<String> storageKey = Optional.empty();
   private final IpAddress address;
   private final SimulatedDocker docker;
   private final SimulatedGluster gluster;
@@ -332,5 +334,14 @@ public final class Machine {
             action.run();
           }
         });
+  }
+
+  /** A real manager issues a certificate only for a real public key. */
+  public void useStorageKey(String key) {
+    storageKey = Optional.of(key);
+  }
+
+  String newStorageKey() {
+    return storageKey.orElseGet(() -> world.nextId("key-of-" + name));
   }
 }

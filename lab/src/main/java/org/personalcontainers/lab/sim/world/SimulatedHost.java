@@ -42,7 +42,7 @@ import org.personalcontainers.core.step.MacvlanRoute;
 
 /** The host port of a simulated machine. */
 final class SimulatedHost implements HostSystem {
-  private final World world;
+
   private final Machine machine;
   private MachineStatus healthy;
   private int boots;
@@ -54,7 +54,7 @@ final class SimulatedHost implements HostSystem {
   private SortedSet<Subnet> macvlanRoutes = new TreeSet<>();
 
   SimulatedHost(World world, Machine machine, SimMounts mounts) {
-    this.world = world;
+
     this.machine = machine;
     this.mounts = mounts;
     this.jobs = new SimJobs(world, machine);
@@ -212,8 +212,7 @@ final class SimulatedHost implements HostSystem {
   public DaemonResult createStorageKey() {
     return machine.disks().storageTls.key().isPresent()
         ? new DaemonResult.Done()
-        : writeStorageTls(
-            "storage key", tls -> tls.withKey(world.nextId("key-of-" + machine.name())));
+        : writeStorageTls("storage key", tls -> tls.withKey(machine.newStorageKey()));
   }
 
   /** A simulated certificate consists of its common name. */
