@@ -91,6 +91,21 @@ chattr +i /opt/docker
 systemctl -q enable personal-containers-firewall.service opt-docker.mount"
 }
 
+new_certificate() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 365 "$@"; }
+
+# Gives the node a storage certificate. glusterd reads secure-access only when it starts.
+tls() {
+    local file=$traces/${names[$1]}
+    new_certificate -subj "/CN=${names[$1]}" -CA "$traces/ca.pem" -CAkey "$traces/ca.key" \
+        -addext basicConstraints=CA:FALSE -keyout "$file.key" -out "$file.pem" || return
+    on "$1" "umask 077
+        cat > /etc/ssl/glusterfs.key
+        echo '$(< "$file.pem")' > /etc/ssl/glusterfs.pem
+        echo '$(< "$traces/ca.pem")' > /etc/ssl/glusterfs.ca
+        touch /var/lib/glusterd/secure-access
+        systemctl restart glusterd.service" < "$file.key"
+}
+
 range() {
     on "$1" "docker network create --config-only --subnet $lan.0/24 --gateway $lan.1 --ip-range $lan.$((208 + 4 * $1))/30 \
         --opt parent=eth0 lan-range"
@@ -132,7 +147,8 @@ create() {
     on 0 "gluster --mode=script volume create docker replica 3 transport tcp \
         ${names[0]}:/gluster/volumes/docker/brick.1 ${names[1]}:/gluster/volumes/docker/brick.1 ${names[2]}:/gluster/volumes/docker/brick.1
         gluster --mode=script volume set docker auth.allow ${addresses[0]},${addresses[1]},${addresses[2]},127.0.0.1 \
-        network.ping-timeout 5 cluster.quorum-type auto"
+        network.ping-timeout 5 cluster.quorum-type auto \
+        client.ssl on server.ssl on auth.ssl-allow ${names[0]},${names[1]},${names[2]}"
 }
 
 serve() { on 0 "gluster --mode=script volume start docker"; }
@@ -159,6 +175,8 @@ storage() {
 
 jobs=()
 for i in 0 1 2; do step "files.${names[$i]}" files "$i" & jobs+=($!); done
+step ca new_certificate -subj /CN=authority -keyout "$traces/ca.key" -out "$traces/ca.pem"
+for i in 0 1 2; do step "tls.${names[$i]}" tls "$i" & jobs+=($!); done
 ranges=()
 for i in 0 1 2; do step "range.${names[$i]}" range "$i" & ranges+=($!); done
 all "${ranges[@]}"

@@ -92,7 +92,7 @@ public final class BootstrapBench implements Callable<Integer> {
                 new Timings(name, methodRuns.stream().map(BootstrapRun::milliseconds).toList())));
     out.println(
         ResultTables.table("Total milliseconds", all)
-            + "Budget for bootstrap: 3.5 times the reference.\n");
+            + "Budget for bootstrap: 2.5 times the reference.\n");
     runs.forEach(
         (name, methodRuns) -> out.println(ResultTables.steps("Steps of " + name, methodRuns)));
   }

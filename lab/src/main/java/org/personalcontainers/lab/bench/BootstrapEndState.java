@@ -44,6 +44,8 @@ final class BootstrapEndState {
           sleep 0.2
       done
       gluster volume get docker network.ping-timeout | grep -q ' 5 '
+      test -e /var/lib/glusterd/secure-access
+      [ "$(grep -cE '^(client|server).ssl=on$' /var/lib/glusterd/vols/docker/info)" = 2 ]
       """;
 
   private BootstrapEndState() {}

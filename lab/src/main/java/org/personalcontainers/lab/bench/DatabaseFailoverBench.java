@@ -1,5 +1,9 @@
 package org.personalcontainers.lab.bench;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -16,6 +20,8 @@ import org.personalcontainers.lab.cluster.CommitLog.Writer;
 import org.personalcontainers.lab.cluster.DaemonSocket;
 import org.personalcontainers.lab.cluster.DatabaseStack;
 import org.personalcontainers.lab.cluster.LabStack;
+import org.personalcontainers.lab.cluster.RequestStream;
+import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.ProgressReporter;
@@ -42,6 +48,8 @@ record DatabaseFailoverBench(RealLab lab, DatabaseStack databases, ProgressRepor
   /** Returns the table of results. */
   static String measure(RealLab lab, int rounds, ProgressReporter log) {
     Map<Scenario, List<Double>> results = new EnumMap<>(Scenario.class);
+    String addressTable;
+    String address = RequestStream.deploy(lab);
     try (DatabaseStack databases = DatabaseStack.deploy(lab)) {
       DatabaseFailoverBench bench = new DatabaseFailoverBench(lab, databases, log);
       for (int round = 0; round < rounds; round++) {
@@ -51,12 +59,59 @@ record DatabaseFailoverBench(RealLab lab, DatabaseStack databases, ProgressRepor
           results.computeIfAbsent(scenario, _ -> new ArrayList<>()).add(milliseconds);
         }
       }
+      addressTable = bench.measureAddress(address, rounds);
+    }
+    return addressTable
+        + ResultTables.table(
+            "Milliseconds in which PostgreSQL on a block volume does not commit",
+            results.entrySet().stream()
+                .map(result -> new Timings(result.getKey().description, result.getValue()))
+                .toList());
+  }
+
+  /** Has its own power cuts, because the address is often not on the database's node. */
+  private String measureAddress(String address, int rounds) {
+    List<Double> connected = new ArrayList<>();
+    List<Double> answered = new ArrayList<>();
+    for (int round = 0; round < rounds; round++) {
+      ClusterHealthCheck.await(lab, TIMEOUT);
+      new BlockStoreProbe(lab).awaitHealed();
+      awaitAnswer(address);
+      RealNode holder =
+          lab.nodes().stream()
+              .filter(node -> !node.output("ip", "-o", "address", "show", "to", address).isEmpty())
+              .findFirst()
+              .orElseThrow();
+      long start = System.nanoTime();
+      lab.kill(List.of(holder.name()));
+      Await.until(TIMEOUT, "the address to answer", () -> accepts(address));
+      connected.add((System.nanoTime() - start) / 1e6);
+      awaitAnswer(address);
+      answered.add((System.nanoTime() - start) / 1e6);
+      log.report(
+          "the floating address has left %s: %.0f ms".formatted(holder, connected.getLast()));
+      lab.boot(holder.name(), BrickDiskState.ATTACHED);
     }
     return ResultTables.table(
-        "Milliseconds in which PostgreSQL on a block volume does not commit",
-        results.entrySet().stream()
-            .map(result -> new Timings(result.getKey().description, result.getValue()))
-            .toList());
+            "Milliseconds after the node with the floating address loses power",
+            List.of(
+                new Timings("the address accepts a connection", connected),
+                new Timings("an app with two replicas answers", answered)))
+        + "\n";
+  }
+
+  private static void awaitAnswer(String address) {
+    Await.until(
+        TIMEOUT, "the app to answer", () -> RequestStream.request(address, "web", "/").ok());
+  }
+
+  private static boolean accepts(String address) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(InetAddress.ofLiteral(address), 443), 300);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private Duration downtime(Scenario scenario) {

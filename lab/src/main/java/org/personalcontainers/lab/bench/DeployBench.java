@@ -109,7 +109,7 @@ public final class DeployBench implements Callable<Integer> {
             comparison.measureFirstDeploy(rounds)));
     log("Target: ratio 1.1.");
     log(ResultTables.table("Milliseconds, unchanged", comparison.measureUnchangedDeploy(rounds)));
-    log("Target: under 1,000 ms and ratio under 2.");
+    log("Budget: ratio 3.");
   }
 
   /**

@@ -22,6 +22,10 @@ record DiskSample(long written) {
     return parse(node.shell(SCRIPT));
   }
 
+  static DiskSample ofSystemDisk(RealNode node) {
+    return parse(node.shell("cat /sys/dev/block/$(findmnt -rn -o MAJ:MIN -t ext4 -M /)/stat"));
+  }
+
   /** Parses the kernel's block statistics, one line per disk. */
   static DiskSample parse(String disks) {
     return new DiskSample(disks.lines().mapToLong(DiskSample::sectorsWritten).sum() * SECTOR);

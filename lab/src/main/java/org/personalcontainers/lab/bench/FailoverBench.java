@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
     description = {
       "Measure how long a task takes to restart elsewhere after its node loses power, for a worker",
       "and for the swarm leader, with the pcctl defaults and with the swarm defaults. Then measure how",
-      "long PostgreSQL on a block volume does not commit after a power cut and during a drain."
+      "long PostgreSQL on a block volume does not commit after a power cut and during a drain,",
+      "and how long the floating address does not answer after its node loses power."
     },
     footer = {
       "",

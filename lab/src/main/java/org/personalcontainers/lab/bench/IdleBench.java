@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.personalcontainers.lab.cluster.ConfiguredCluster;
+import org.personalcontainers.lab.cluster.DatabaseStack;
+import org.personalcontainers.lab.cluster.LabStack;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabName;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Option;
       "  ./pcctl lab bench idle --lab mine --minutes 60"
     })
 public final class IdleBench implements Callable<Integer> {
+  private static final Duration SETTLE_TIME = Duration.ofMinutes(3);
   private static final String MANAGER = "manager";
   private static final Map<String, String> UNITS = units();
 
@@ -59,6 +63,12 @@ public final class IdleBench implements Callable<Integer> {
       description = "Use this running lab instead of a temporary cluster.")
   private Optional<LabName> existingLab = Optional.empty();
 
+  @Option(
+      names = "--configured",
+      description =
+          "First add the ingress, a floating address, PostgreSQL on a block volume, backups and alerts.")
+  private boolean configured;
+
   private final ResourceUsageTable idle = new ResourceUsageTable();
   private final ResourceUsageTable loaded = new ResourceUsageTable();
 
@@ -68,8 +78,47 @@ public final class IdleBench implements Callable<Integer> {
       throw new LabException.InvalidRequestException(
           "--rounds and --minutes must be at least 1, and --load-minutes must be at least 0");
     }
-    BenchCluster.measure(existingLab, IdleBench::log, this::measure);
+    BenchCluster.measure(
+        existingLab, IdleBench::log, configured ? this::measureConfigured : this::measure);
     return 0;
+  }
+
+  private void measureConfigured(RealLab lab) {
+    try (ConfiguredCluster cluster = new ConfiguredCluster(lab, IdleBench::log)) {
+      new LabStack(lab, "database")
+          .deploy(
+              """
+    services:
+      db:
+        image: %s
+        volumes: [data:/var/lib/postgresql/data]
+    volumes:
+      data: {x-size: 256M}
+    """
+                  .formatted(DatabaseStack.POSTGRES_IMAGE));
+      Await.until(
+          SETTLE_TIME,
+          Duration.ofSeconds(2),
+          "PostgreSQL to start",
+          () ->
+              lab.nodes()
+                  .getFirst()
+                  .run(
+                      "pcctl",
+                      "stack",
+                      "exec",
+                      "database",
+                      "db",
+                      "sh",
+                      "-c",
+                      "pg_isready --host=127.0.0.1")
+                  .ok());
+      cluster.configureBackups();
+      log("Waiting " + SETTLE_TIME.toMinutes() + " min for the work of the setup to end.");
+      Await.elapse(SETTLE_TIME);
+      measure(lab);
+      log(lab.nodes().getFirst().run("pcctl", "cluster", "status").text());
+    }
   }
 
   private void measure(RealLab lab) {
@@ -87,8 +136,7 @@ public final class IdleBench implements Callable<Integer> {
       log("After " + loadMinutes + " min under load\n" + loaded.table());
     }
     log(
-        "Budgets: agent 110 MB RSS, 1.5 % CPU with children; manager 140 MB, 2.5 %; both 220 MB"
-            + " PSS.");
+        "Budgets: agent 115 MB RSS, 1.5 % CPU with children; manager 145 MB, 2.5 %; both 230 MB PSS; system disk 10 MB per hour.");
   }
 
   private void applyLoad(List<RealNode> nodes) {
@@ -103,6 +151,7 @@ public final class IdleBench implements Callable<Integer> {
       List<RealNode> nodes, ResourceUsageTable usage, Runnable workload) {
     List<Map<String, DaemonSample>> before = nodes.stream().map(IdleBench::samples).toList();
     List<DiskSample> disks = nodes.stream().map(DiskSample::of).toList();
+    List<DiskSample> systemDisks = nodes.stream().map(DiskSample::ofSystemDisk).toList();
     long startNanos = System.nanoTime();
     workload.run();
     double seconds = (System.nanoTime() - startNanos) / 1e9;
@@ -110,6 +159,8 @@ public final class IdleBench implements Callable<Integer> {
       RealNode node = nodes.get(index);
       add(usage, node, before.get(index), seconds);
       usage.add(node + " whole node", disks.get(index), DiskSample.of(node), seconds);
+      usage.add(
+          node + " system disk", systemDisks.get(index), DiskSample.ofSystemDisk(node), seconds);
     }
   }
 

@@ -52,7 +52,7 @@ class BootstrapReportTest {
         Map.of("reference", List.of(ONE)), new PrintStream(output, true, StandardCharsets.UTF_8));
 
     String text = output.toString(StandardCharsets.UTF_8);
-    assertTrue(text.contains("Budget for bootstrap: 3.5 times the reference."), text);
+    assertTrue(text.contains("Budget for bootstrap: 2.5 times the reference."), text);
   }
 
   @Test
