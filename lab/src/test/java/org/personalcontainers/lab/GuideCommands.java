@@ -34,7 +34,7 @@ final class GuideCommands {
 
   /** Returns the commands in the lab guide. */
   static List<String> commands() throws IOException {
-    return Files.readAllLines(Path.of("../docs/guides/lab.md")).stream()
+    return Files.readAllLines(Path.of("../docs/development/lab.md")).stream()
         .filter(line -> line.startsWith(LAB))
         .map(line -> stripPrompt(line, LAB))
         .toList();
