@@ -35,6 +35,11 @@ final class CommandSpecsTest {
           Path.of("../docs/guides/certificates.md"),
           Path.of("../docs/guides/secrets.md"),
           Path.of("../docs/guides/stacks.md"),
+          Path.of("../docs/guides/apps.md"),
+          Path.of("../docs/guides/stack-data.md"),
+          Path.of("../docs/guides/stack-settings.md"),
+          Path.of("../docs/guides/stack-networking.md"),
+          Path.of("../docs/guides/compose.md"),
           Path.of("../docs/troubleshooting.md"));
 
   /** All other commands change something. */

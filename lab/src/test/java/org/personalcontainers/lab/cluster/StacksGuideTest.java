@@ -38,7 +38,7 @@ class StacksGuideTest {
   void stacksAndCertificatesGuideCommandsSucceed() throws IOException {
     GuideRunner guide =
         new GuideRunner(
-            List.of("stacks.md", "certificates.md"),
+            List.of("stacks.md", "apps.md", "certificates.md"),
             server,
             Map.of(
                 "pcctl stack deploy core", "\n\n",
