@@ -75,7 +75,7 @@ final class StoredStateSamplesTest {
   private static final Path SAMPLES = Path.of("src/test/resources/stored-state");
 
   /** The reader of each kind of document. The kind is the first segment of the name. */
-  private static final Map<String, Consumer<DocumentContent>> READERS =
+  static final Map<String, Consumer<DocumentContent>> READERS =
       Map.ofEntries(
           json("acme-account", AcmeAccountRecord.class),
           json("admission", AdmissionRecord.class),
@@ -128,16 +128,20 @@ final class StoredStateSamplesTest {
   }
 
   private static <T> Map.Entry<String, Consumer<DocumentContent>> json(String kind, Class<T> type) {
-    JsonCodec<T> codec = JsonCodec.stored(type);
-    return Map.entry(
-        kind,
-        content ->
-            assertRetained(
-                kind, JsonText.parse(content.bytes()), codec.toTree(codec.read(content.bytes()))));
+    return Map.entry(kind, new JsonDocumentReader<>(kind, type));
+  }
+
+  record JsonDocumentReader<T>(String kind, Class<T> type) implements Consumer<DocumentContent> {
+    @Override
+    public void accept(DocumentContent content) {
+      JsonCodec<T> codec = JsonCodec.stored(type);
+      assertRetained(
+          kind, JsonText.parse(content.bytes()), codec.toTree(codec.read(content.bytes())));
+    }
   }
 
   /** Finds a renamed optional field, which would be read without an error but lose its value. */
-  private static void assertRetained(String path, JsonValue sample, JsonValue written) {
+  static void assertRetained(String path, JsonValue sample, JsonValue written) {
     if (sample instanceof JsonValue.Fields(var old)
         && written instanceof JsonValue.Fields(var now)) {
       old.forEach(
