@@ -36,7 +36,10 @@ import picocli.CommandLine.TypeConversionException;
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true,
     description = "Run real nodes in containers on this machine, for development and testing.",
-    footer = {"", "Exit codes: 0 success, 1 failure, 2 invalid input. See docs/development/lab.md."})
+    footer = {
+      "",
+      "Exit codes: 0 success, 1 failure, 2 invalid input. See docs/development/lab.md."
+    })
 public final class Lab {
   private static final int FAILED = 1;
   private static final int BAD_INPUT = 2;

@@ -40,7 +40,7 @@ public final class DemoApp {
     this.nodes = lab.nodes().stream().filter(node -> node.kind() == NodeKind.NODE).toList();
   }
 
-  /** Returns when the admin user can log in through the first node. */
+  /** Returns when the admin user can log in at the floating address. */
   public void deploy(ProgressReporter progress) {
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), progress);
     List<Path> images = IMAGES.stream().map(store::archive).toList();
@@ -52,14 +52,15 @@ public final class DemoApp {
     String file = "/root/" + COMPOSE_FILE;
     first.output("sh", "-c", "printf %s \"$1\" > " + file, "sh", composeFile());
     run(progress, "pcctl stack deploy core");
+    run(progress, "pcctl cluster vip " + floatingAddress() + " --yes");
     run(progress, "pcctl stack deploy " + file + " --set DOMAIN=" + DOMAIN + " --yes");
-    String login = curlCommand(first, adminPassword());
+    String login = curlCommand(adminPassword());
     Await.until(TIMEOUT, "Miniflux to accept the login", () -> first.run("sh", "-c", login).ok());
   }
 
   /**
    * Explains how to open the app from the machine that runs the lab, and how to make its database
-   * fail over. The address is that of a node without the database.
+   * fail over.
    *
    * @param labFlag the option that selects this lab, with a leading space, or an empty string
    */
@@ -67,7 +68,7 @@ public final class DemoApp {
     String password = adminPassword();
     List<NodeName> holders =
         new BlockStoreProbe(lab).mountedOn(VOLUME).stream().map(RealNode::name).toList();
-    RealNode entry =
+    RealNode other =
         nodes.stream()
             .filter(node -> !holders.contains(node.name()))
             .findFirst()
@@ -80,8 +81,8 @@ public final class DemoApp {
     Or call its API:
       %4$s
     """
-            .formatted(entry.address(), DOMAIN, password, curlCommand(entry, password))
-        + (holders.isEmpty() ? "" : failoverInstructions(holders.getFirst(), entry, labFlag));
+            .formatted(floatingAddress(), DOMAIN, password, curlCommand(password))
+        + (holders.isEmpty() ? "" : failoverInstructions(holders.getFirst(), other, labFlag));
   }
 
   private static String failoverInstructions(NodeName holder, RealNode other, String labFlag) {
@@ -96,12 +97,17 @@ public final class DemoApp {
   }
 
   /** Miniflux reads the user from the database, so the request tests both services. */
-  private static String curlCommand(RealNode node, String password) {
+  private String curlCommand(String password) {
     return "curl -fk -m 10 --noproxy '*' --resolve %1$s:443:%2$s -u admin:%3$s https://%1$s/v1/me"
-        .formatted(DOMAIN, node.address(), password);
+        .formatted(DOMAIN, floatingAddress(), password);
   }
 
-  private String adminPassword() {
+  /** Returns a free address of the lab's subnet. */
+  String floatingAddress() {
+    return nodes.getFirst().address().replaceFirst("\\d+$", "9");
+  }
+
+  String adminPassword() {
     String json = nodes.getFirst().output("pcctl", "stack", "password", STACK, "--output=json");
     StackPasswordList list =
         JsonCodec.of(StackPasswordList.class).read(json.getBytes(StandardCharsets.UTF_8));
