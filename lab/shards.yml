@@ -41,6 +41,9 @@ apps:
   - RegistryOnNodesTest
   - StacksGuideTest
   - ThreePisTest
+
+tutorial:
+  - NodesGuideTest
   - TutorialTest
 
 ingress:

@@ -19,6 +19,7 @@ jobs:
           - contracts
           - stacks
           - apps
+          - tutorial
           - ingress
           - catalogue
           - catalogue-apps
@@ -65,8 +66,8 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      # For CatalogueAppsTest, TerraformTest and WorkflowsTest.
-      - if: matrix.shard == 'catalogue-apps' || matrix.shard == 'install' || matrix.shard == 'packages'
+      # For CatalogueAppsTest, NewcomerInBrowserTest, TerraformTest and WorkflowsTest.
+      - if: matrix.shard == 'catalogue-apps' || matrix.shard == 'install' || matrix.shard == 'packages' || matrix.shard == 'ui'
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -5,7 +5,7 @@ nodes:
     ansible_user: pi
     # The directory with the Personal Containers .deb files.
     packages_directory: "{{ inventory_dir }}/packages"
-    # The cluster name, join key and managers (see docs/tutorial.md), the same for all nodes.
+    # The cluster name, join key and managers (see docs/guides/install.md), the same for all nodes.
     # Omit it for nodes that you admit manually.
     join_file: "{{ inventory_dir }}/join.yml"
     # Users who can run pcctl on the nodes without sudo.

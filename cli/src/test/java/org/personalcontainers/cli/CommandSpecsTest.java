@@ -31,6 +31,7 @@ final class CommandSpecsTest {
           Path.of("../docs/guides/three-pis.md"),
           Path.of("../docs/guides/digitalocean.md"),
           Path.of("../docs/guides/one-server.md"),
+          Path.of("../docs/guides/configuration.md"),
           Path.of("../docs/guides/nodes.md"),
           Path.of("../docs/guides/certificates.md"),
           Path.of("../docs/guides/secrets.md"),
@@ -80,9 +81,9 @@ final class CommandSpecsTest {
     return COMMAND_LINE.matcher(text).results().map(result -> withoutShell(result.group()));
   }
 
-  /** Removes a pipe or an output redirection. */
+  /** Removes a pipe or an output redirection, and turns a quoted argument into one word. */
   private static String withoutShell(String line) {
-    return line.replaceFirst(" [>|] .*", "");
+    return line.replaceFirst(" [>|] .*", "").replaceAll("\"[^\"]*\"", "quoted");
   }
 
   @ParameterizedTest

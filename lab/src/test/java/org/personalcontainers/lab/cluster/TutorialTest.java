@@ -1,166 +1,150 @@
 package org.personalcontainers.lab.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.lab.real.Await;
+import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 
 /**
- * Runs every command of the tutorial and the nodes guide, and sets up the situations that they
- * describe: a fourth node joins late, and a node's disks are replaced. Slow.
+ * Runs the commands of the tutorial, and does through Miniflux's API what the reader does in a
+ * browser. The lab has installed the packages, and has no router for step 4.
  */
-@RealNodes(4)
+@RealNodes(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TutorialTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(4);
-  private static final String ADMIT = "pcctl node admit pi4";
-  private static final String REPLACE = "pcctl node replace pi2";
-  private static final String APPROVE = "pcctl cluster approve ID";
-  private static final String CONTEXT = "pcctl context add home https://192.168.1.11:7670";
-
-  private static final String EDITOR =
-      """
-      cat > /root/editor <<'END'
-      #!/bin/sh
-      sed -i '/^  pi2:/,/labels/s/labels: {}/labels: {disk: "big"}/' "$1"
-      END
-      chmod +x /root/editor
-      """;
-
-  private static final String PENDING_APPROVALS =
-      "pcctl cluster approvals --output json | sed -n 's/.*\"id\": \"\\([^\"]*\\).*/\\1/p'";
-
-  /** More approvals can be requested after the first one. */
-  private static final String APPROVE_ALL =
-      "for id in $(" + PENDING_APPROVALS + "); do pcctl cluster approve $id --yes; done";
-
-  /** More than enough to confirm the new machine and every approval for the old one. */
-  private static final String CONFIRMATIONS = "y\n".repeat(9);
-
-  private final Map<String, String> answers =
-      new HashMap<>(
-          Map.of(
-              "pcctl cluster bootstrap",
-              "y\n",
-              "pcctl cluster edit",
-              "y\n",
-              "pcctl cluster apply --file cluster.yml",
-              "y\n",
-              "pcctl node label pi2 media=true",
-              "y\n",
-              "pcctl node drain pi3",
-              "y\n",
-              "pcctl node activate pi3",
-              "y\n",
-              ADMIT,
-              "y\n",
-              REPLACE,
-              CONFIRMATIONS,
-              APPROVE,
-              "y\n"));
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+  private static final String DOMAIN = "feeds.example.org";
+  private static final String WINDOW = "pcctl cluster window \"Sun 04:00\"";
+  private static final String RESTORE = "pcctl backup restore miniflux";
+  private static final Map<String, String> ANSWERS =
+      Map.of(
+          "pcctl cluster bootstrap",
+          "y\n",
+          "pcctl stack deploy core",
+          "\n",
+          "pcctl cluster vip 192.168.1.10",
+          "y\n",
+          WINDOW,
+          "y\n",
+          RESTORE,
+          "y\n");
 
   private RealLab lab;
   private RealNode pi1;
   private GuideRunner guide;
+  private Deque<String> commands;
+  private String password = "";
+
+  /** A category in Miniflux. */
+  public record Category(long id) {}
 
   @BeforeAll
-  void prepare(RealLab newLab) {
+  void prepare(RealLab newLab) throws IOException {
     lab = newLab;
-    pi1 = newLab.node("pi1");
-    pi1.shell(EDITOR);
+    pi1 = lab.node("pi1");
     pi1.shell(
         "mkdir -p /root/.ssh && ssh-keygen -qt ed25519 -N '' -f /root/.ssh/backup && cat /root/.ssh/backup.pub >> /root/.ssh/authorized_keys");
-    LabBootstrapper bootstrapper = LabBootstrapper.of(newLab, "home", "pi1", "pi2", "pi3");
+    LabStack.loadImages(lab, "traefik", "miniflux/miniflux", "postgres");
+    LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.awaitJoinRequests();
-    guide = new GuideRunner(List.of("../tutorial.md", "nodes.md"), pi1, answers);
+    guide = new GuideRunner(List.of("../tutorial.md"), pi1, ANSWERS);
+    commands = new ArrayDeque<>(guide.commands());
   }
 
   @Test
-  void everyCommandSucceeds() throws IOException {
-    List<String> failed = new ArrayList<>();
-    for (String command : guide.commands()) {
-      CommandResult result = guide.run(command, prepareCommand(command));
-      if (!result.ok()) {
-        failed.add(command + " failed: " + result);
-      }
-    }
-    assertEquals(List.of(), failed);
-    ClusterHealthCheck.await(lab, TIMEOUT, () -> pi1.run("sh", "-c", APPROVE_ALL));
+  void appSurvivesPowerCutAndIsRestoredFromBackup() {
+    runThrough("pcctl stack deploy miniflux");
+    password = new DemoApp(lab).adminPassword();
+    awaitCategory("All");
+    Category recipes = create("Recipes");
+    runThrough(WINDOW);
+    // pi1 is also the backup server, which the reader does not unplug.
+    pi1.output("sync", "-f", "/backups");
+
+    create("News");
+    runThrough("pcctl volume ls");
+    RealNode holder =
+        new BlockStoreProbe(lab).mountedOn(new BlockVolumeName("miniflux_db")).getFirst();
+    lab.kill(List.of(holder.name()));
+    awaitCategory("Recipes");
+    awaitCategory("News");
+    lab.boot(holder.name(), BrickDiskState.ATTACHED);
+    String status = commands.removeFirst();
+    Await.until(TIMEOUT, POLL_INTERVAL, "a healthy status", () -> guide.run(status).ok());
+
+    outputOf(request("/" + recipes.id() + " -X DELETE"));
+    assertFalse(outputOf(request("")).contains("Recipes"));
+    runThrough(RESTORE);
+    awaitCategory("Recipes");
+    assertFalse(outputOf(request("")).contains("News"));
+    assertTrue(commands.isEmpty(), commands::toString);
   }
 
-  /** Sets up the situation for a command and fills in its placeholders. */
-  private String prepareCommand(String command) {
-    return switch (command) {
-      case ADMIT -> {
-        addPendingNode();
-        yield command;
-      }
-      case REPLACE -> {
-        replacePi2Disks();
-        yield command;
-      }
-      case CONTEXT -> {
-        String output = pi1.output("pcctl", "user", "add", "anna", "--role", "admin");
-        answers.put(CONTEXT, output.replaceAll("(?s).*code\\s+(\\S+).*", "$1\n"));
-        yield output.replaceAll("(?s).*(pcctl context add) NAME (\\S+).*", "$1 home $2");
-      }
-      case APPROVE -> {
-        leaveApprovalPending();
-        yield command.replace("ID", awaitApprovalId());
-      }
-      default -> command.replace("backup@192.168.1.20", "root@" + pi1.address());
-    };
+  /** Runs the next commands, up to and including the one with this prefix. */
+  private void runThrough(String prefix) {
+    String command;
+    do {
+      command = commands.removeFirst();
+      CommandResult result = guide.run(command, forLab(command));
+      assertTrue(result.ok(), command + " failed: " + result);
+    } while (!command.startsWith(prefix));
   }
 
-  private void addPendingNode() {
-    String createKey = "pcctl cluster key --ttl 1s --output json";
-    String key =
-        pi1.output("sh", "-c", createKey).replaceAll("(?s).*\"key\": \"([^\"]+)\".*", "$1");
+  /** Uses the lab's addresses and image versions, and a window that is not during the test. */
+  private String forLab(String command) {
+    LocalDate later = LocalDate.now(ZoneOffset.UTC).plusDays(3);
+    return command
+        .replace("backup@192.168.1.20", "root@" + pi1.address())
+        .replace("192.168.1.10", new DemoApp(lab).floatingAddress())
+        .replace(DOMAIN, DOMAIN + " --set MINIFLUX_VERSION=2.2.6 --set POSTGRES_VERSION=17")
+        .replace("Sun", later.format(DateTimeFormatter.ofPattern("EEE", Locale.ENGLISH)));
+  }
+
+  private Category create(String title) {
+    String json = outputOf(request(" --json '{\"title\": \"" + title + "\"}'"));
+    return JsonCodec.of(Category.class).read(json.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void awaitCategory(String title) {
     Await.until(
         TIMEOUT,
-        "the key to expire",
-        () -> pi1.output("pcctl", "cluster", "key", "ls").contains(" Expired "));
-    pi1.shell("sed -i 's/^key: .*/key: " + key + "/' /etc/personal-containers/join.yml");
-    new LabBootstrapper(lab).writeJoinFiles();
-    awaitListed("^pi4 ");
+        POLL_INTERVAL,
+        "the category " + title,
+        () -> request("").out().contains("\"" + title + "\""));
   }
 
-  private void replacePi2Disks() {
-    lab.wipe(new NodeName("pi2"));
-    new LabBootstrapper(lab).writeJoinFiles();
-    awaitListed("^pi2 .*with a different key");
+  private CommandResult request(String pathAndOptions) {
+    String curl =
+        "curl -fksS -m 10 --resolve %1$s:443:%2$s -u admin:%3$s https://%1$s/v1/categories%4$s"
+            .formatted(DOMAIN, new DemoApp(lab).floatingAddress(), password, pathAndOptions);
+    return LabStack.runningNodes(lab).getFirst().run("sh", "-c", curl);
   }
 
-  /** Replaces the node again without waiting for the approvals. */
-  private void leaveApprovalPending() {
-    replacePi2Disks();
-    pi1.shell(REPLACE + " --yes --no-wait");
-  }
-
-  private void awaitListed(String line) {
-    Await.until(
-        TIMEOUT,
-        line + " to be listed",
-        () -> pi1.run("sh", "-c", "pcctl node ls | grep -q '" + line + "'").ok());
-  }
-
-  private String awaitApprovalId() {
-    String first = PENDING_APPROVALS + " | grep -m1 .";
-    Await.until(TIMEOUT, "a pending approval", () -> pi1.run("sh", "-c", first).ok());
-    return pi1.output("sh", "-c", first).strip();
+  private static String outputOf(CommandResult result) {
+    assertTrue(result.ok(), result::toString);
+    return result.out();
   }
 }
