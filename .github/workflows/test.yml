@@ -39,3 +39,13 @@ jobs:
           path: |
             */target/surefire-reports
             ui/target/test-results
+
+  docs:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build the documentation site
+        run: docs/build-site.py
