@@ -6,13 +6,14 @@ architectures="amd64 arm64 armhf"
 
 usage() {
     cat <<'END'
-Usage: packaging/release.sh --key KEY [--url URL] [--packages DIRECTORY] OUTPUT
+Usage: packaging/release.sh --key KEY [--url URL] [--version VERSION | --packages DIRECTORY] OUTPUT
 
 Writes the packages, SBOMs and checksums to OUTPUT/VERSION, and adds the packages
 to the apt repository in OUTPUT/apt. Earlier versions are kept.
 
   --key KEY             ID or email address of the GnuPG key that signs the release
   --url URL             where OUTPUT/apt will be served; the default of "pcctl node install"
+  --version VERSION     build this version instead of the one that git describes
   --packages DIRECTORY  release the .deb files in this directory instead of building them
 END
 }
@@ -44,7 +45,7 @@ build() {
     # Files of earlier builds, such as a removed library, must not get into a release.
     mvn -B -ntp -f "$home/pom.xml" -Dquick -Psbom -Dmaven.test.skip=true -Dbuild.version="$version" \
         -Drepository.url="$url" -pl agent,manager,cli -am clean package >&2
-    cp "$home"/agent/target/*.deb "$home"/manager/target/*.deb "$home"/cli/target/*.deb "$files"
+    cp "$home"/agent/target/*.deb "$home"/manager/target/*.deb "$home"/cli/target/*.deb "$home/CHANGELOG.md" "$files"
     copy_sbom agent personal-containers-agent
     copy_sbom manager personal-containers-manager
     copy_sbom acme personal-containers-manager-acme
@@ -79,11 +80,12 @@ write_index() (
     gpg --batch --armor --export "$key" > personal-containers.asc
 )
 
-key='' url='' packages=''
+key='' url='' version='' packages=''
 while [ $# -gt 1 ]; do
     case $1 in
         --key) key=$2 ;;
         --url) url=$2 ;;
+        --version) version=$2 ;;
         --packages) packages=$2 ;;
         *) break ;;
     esac
@@ -114,7 +116,7 @@ if [ -n "$packages" ]; then
     version=$(dpkg-deb --field "$1" Version)
     cp "$packages"/*.deb "$files"
 else
-    version=$("$home/packaging/version.sh")
+    [ -n "$version" ] || version=$("$home/packaging/version.sh")
     build
 fi
 

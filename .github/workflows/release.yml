@@ -13,8 +13,11 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  dependencies:
+    uses: ./.github/workflows/dependencies.yml
+
   release:
-    needs: test
+    needs: [test, dependencies]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: github-pages
