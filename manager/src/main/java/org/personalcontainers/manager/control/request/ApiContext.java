@@ -43,15 +43,6 @@ import org.personalcontainers.transport.agent.AgentEndpoints;
  */
 public record ApiContext(
     ClusterAccess cluster, InstantSource clock, EventLog eventLog, AgentConnector agents) {
-  /** Whether a request is applied or only validated. */
-  public enum RunMode {
-    DRY_RUN,
-    APPLY
-  }
-
-  public static RunMode runMode(RequestContext apiRequest) {
-    return apiRequest.isDryRun() ? RunMode.DRY_RUN : RunMode.APPLY;
-  }
 
   public ClusterState state() {
     RaftRole before = cluster.raftRole();

@@ -61,8 +61,8 @@ public record AlertService(ApiContext context) {
                 () ->
                     ApiException.conflict(
                         "no alert channel is configured",
-                        "add one under alerts: in cluster.yml, or on the overview of the web UI; see docs/guides/alerts.md"));
-    if (ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN) {
+                        "add one under alerts: with pcctl cluster edit, or on the overview of the web UI; see docs/guides/alerts.md"));
+    if (request.isDryRun()) {
       return new AlertList.TestResult(
           spec.channels().stream().map(it -> destination(spec, it, Optional.empty())).toList());
     }
@@ -118,7 +118,7 @@ public record AlertService(ApiContext context) {
 
   private void replaceMute(
       FindingCode code, List<Mute> added, RequestContext request, EventType type, String message) {
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       AlertRepository stored = repository();
       List<Mute> mutes = new ArrayList<>(stored.mutes(context.clock().instant()));
       mutes.removeIf(mute -> mute.code() == code);

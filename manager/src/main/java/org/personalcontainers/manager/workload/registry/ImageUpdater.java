@@ -38,7 +38,7 @@ import org.personalcontainers.manager.workload.stack.StackStateLookup;
 public record ImageUpdater(ApiContext context, StackName name) {
 
   /**
-   * An image that services of the stack follow.
+   * An image that is checked for updates.
    *
    * @param image as in the revision, so usually without a digest before the first update
    * @param settings empty if the services have no automatic updates
@@ -152,7 +152,7 @@ public record ImageUpdater(ApiContext context, StackName name) {
       Map<ServiceName, ImageReference> images, Optional<ContentHash> before, RequestContext request)
       throws InterruptedException {
     List<ImageReference> distinct = images.values().stream().distinct().toList();
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       distinct.forEach(image -> send(image, new RegistryRequest.Inspect(image, credential(image))));
     }
     checkUnchanged(before);

@@ -60,7 +60,7 @@ public record RegistryLogins(ApiContext context) {
     RegistryLoginRecord record =
         new RegistryLoginRecord(
             credential, context.clock().instant(), request.actor(), Optional.empty());
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       context.write(
           record.write(stored.map(StoredDocument::revision).orElse(DocumentWrite.ABSENT)));
       context.recordEvent(
@@ -112,7 +112,7 @@ public record RegistryLogins(ApiContext context) {
                     ApiException.notFound(
                         "not logged in to " + registry,
                         "to list registries, run: pcctl registry ls"));
-    if (ApiContext.runMode(request) == ApiContext.RunMode.APPLY) {
+    if (!request.isDryRun()) {
       context.write(new DocumentWrite.Delete(stored.name(), stored.revision()));
       context.recordEvent(
           request,
