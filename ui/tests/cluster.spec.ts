@@ -512,7 +512,8 @@ test("carries on after the leader dies, and is read-only without quorum or witho
     await checkScreen(page, "overview-stale");
 
     stopManager(first);
-    await expect(page.getByRole("alert")).toContainText(`Lost the connection to ${first}`);
+    const lost = page.getByRole("alert").filter({ hasText: `Lost the connection to ${first}` });
+    await expect(lost).toBeVisible();
     await checkScreen(page, "overview-disconnected");
   } finally {
     [first, second].forEach(startManager);
