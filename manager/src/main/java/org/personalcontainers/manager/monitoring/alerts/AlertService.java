@@ -61,7 +61,7 @@ public record AlertService(ApiContext context) {
                 () ->
                     ApiException.conflict(
                         "no alert channel is configured",
-                        "add one under alerts: in cluster.yml, or on the overview of the web UI; see docs/guides/alerts.md"));
+                        "add one under alerts: with pcctl cluster edit, or on the overview of the web UI; see docs/guides/alerts.md"));
     if (ApiContext.runMode(request) == ApiContext.RunMode.DRY_RUN) {
       return new AlertList.TestResult(
           spec.channels().stream().map(it -> destination(spec, it, Optional.empty())).toList());
