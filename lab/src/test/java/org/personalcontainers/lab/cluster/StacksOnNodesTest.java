@@ -123,7 +123,8 @@ class StacksOnNodesTest {
     assertTrue(set.ok(), set.toString());
     CommandResult result = deploy(HTTPD_COMMAND, "one");
     assertTrue(result.ok(), result.toString());
-    assertTrue(result.out().endsWith("web  Running  3/3\nPublished ports: 8080/tcp\n"), result.toString());
+    assertTrue(
+        result.out().endsWith("web  Running  3/3\nPublished ports: 8080/tcp\n"), result.toString());
     awaitAllServe("one");
     awaitAllServe("/run/secrets/token", SECRET);
     awaitAllServe("/run/secrets/kept", STORED_SECRET);
