@@ -163,13 +163,14 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
         context.nodes().forEach(node -> monitors.add(monitorStatus(node)));
         awaitRecovery();
         attempt("measure resources", this::measureResources);
-        performActions(now() + length.toSeconds());
+        attempt("perform the actions", () -> performActions(now() + length.toSeconds()));
       } finally {
         monitors.forEach(PeriodicTask::stop);
         monitors.forEach(task -> task.join(TIMEOUT));
       }
       context.log("checking all files, the alerts, the backups and the copies of the databases");
-      attempt("check all files", () -> writers.forEach(it -> it.verify(context.anyRunningNode())));
+      attempt("check the databases", databases::verify);
+attempt("check all files", () -> writers.forEach(it -> it.verify(context.anyRunningNode())));
       attempt(
           "send an alert",
           () -> {
@@ -338,12 +339,15 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
                   && status(context.nodes().getFirst())
                       .filter(
                           it ->
-                              it.health().health() == HealthState.HEALTHY
-                                  && it.runningOperations().isEmpty())
+                              hasRecovered(it.health()) && it.runningOperations().isEmpty())
                       .isPresent());
     }
 
-    private void measureResources() {
+    /** The warning about an I/O error stays for an hour after the volume works again. */
+private static boolean hasRecovered(HealthReport health) { List<FindingCode> problems = health.findings().stream().filter(it -> it.severity() != Severity.INFO).map(Finding::code).distinct().toList();
+return health.health() == HealthState.HEALTHY || problems.equals(List.of(FindingCode.BLOCK_VOLUME_IO_ERROR)); }
+
+private void measureResources() {
       for (RealNode node : context.nodes()) {
         Map<Resource, Long> values = new EnumMap<>(Resource.class);
         for (Resource resource : Resource.values()) {
