@@ -9,13 +9,12 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.CommandRunner.Session;
 
 /**
- * The interactive gluster shell. A query costs one fiftieth of starting a new process. The shell
- * uses 5 MB, so it is closed soon after the last query. Thread-safe.
+ * The interactive gluster shell. A query costs one fiftieth of starting a new process. The shell stays open between polls. Thread-safe.
  */
 final class GlusterShell {
   /** Without stdbuf, output to a pipe would stay in the buffer. */
   private static final List<String> COMMAND =
-      List.of("stdbuf", "-oL", "gluster", "--mode=script", "--xml");
+      List.of("stdbuf", "-oL", "gluster", "--log-level=ERROR", "--mode=script", "--xml");
 
   private static final String RESPONSE_START = "<?xml";
   private static final String RESPONSE_END = "</cliOutput>";
@@ -23,8 +22,11 @@ final class GlusterShell {
   /** Much longer than a normal response, and short compared with an observation. */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
-  /** Longer than the polling interval while a change is expected. */
-  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
+  /** Longer than the polling interval of an idle node. */
+private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
+
+/** Limits the memory that the process can leak. */
+private static final int MAX_QUERIES = 100;
 
   private final CommandRunner runner;
   private final Duration timeout;
@@ -33,7 +35,7 @@ final class GlusterShell {
   private volatile boolean waitingForPeers;
   private Optional<Session> session = Optional.empty();
   private boolean enabled = true;
-  private long lastUsed;
+  private long lastUsed; private long queries;
 
   GlusterShell(CommandRunner runner) {
     this(runner, RESPONSE_TIMEOUT, IDLE_TIMEOUT);
@@ -88,7 +90,7 @@ final class GlusterShell {
     if (response.isEmpty()) {
       enabled = false;
       closeSession();
-    }
+    } else if (++queries % MAX_QUERIES == 0) { closeSession(); }
     return response.map(GlusterShell::stripBanner);
   }
 
