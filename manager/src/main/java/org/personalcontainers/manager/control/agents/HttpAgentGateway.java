@@ -37,7 +37,8 @@ public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
   private final Executor threads;
   private final Runnable onChange;
   private final SortedMap<NodeName, AgentSession> sessions = new TreeMap<>();
-  private BiConsumer<NodeName, String> onDiskRollback = (_, _) -> {};
+  private SortedMap<NodeName, NodeSpec> checkedNodes = new TreeMap<>();
+private BiConsumer<NodeName, String> onDiskRollback = (_, _) -> {};
 
   /**
    * Creates the gateway.
@@ -110,7 +111,7 @@ public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
    */
   private Optional<AgentSession> session(NodeName name) {
     SortedMap<NodeName, NodeSpec> nodes = specNodes.get();
-    sessions
+    if (!nodes.equals(checkedNodes)) { sessions
         .values()
         .removeIf(
             session -> {
@@ -122,7 +123,7 @@ public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
                 session.close();
               }
               return !unchanged;
-            });
+            }); } checkedNodes = nodes;
     return Optional.ofNullable(nodes.get(name))
         .map(node -> sessions.computeIfAbsent(name, _ -> open(node)));
   }

@@ -70,7 +70,7 @@ final class HttpAgentGatewayTest {
   private final SortedMap<NodeName, NodeSpec> specNodes = new TreeMap<>(FreshNodes.spec(3).nodes());
   private final HttpAgentGateway gateway =
       new HttpAgentGateway(
-          () -> specNodes,
+          () -> new TreeMap<>(specNodes),
           () -> RevokedKeys.NONE,
           SIGNER,
           this::connect,
