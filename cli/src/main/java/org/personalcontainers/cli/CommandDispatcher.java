@@ -3,12 +3,15 @@ package org.personalcontainers.cli;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.personalcontainers.cli.alert.AlertCommands;
 import org.personalcontainers.cli.app.AppCommands;
 import org.personalcontainers.cli.backup.BackupCommands;
 import org.personalcontainers.cli.cert.CertCommands;
+import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.cluster.ClusterCommands;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
@@ -22,6 +25,7 @@ import org.personalcontainers.cli.image.ImageCommands;
 import org.personalcontainers.cli.network.NetworkCommands;
 import org.personalcontainers.cli.node.NodeCommands;
 import org.personalcontainers.cli.operation.OperationCommands;
+import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.registry.RegistryCommands;
 import org.personalcontainers.cli.secret.SecretCommands;
@@ -30,6 +34,7 @@ import org.personalcontainers.cli.user.TokenCommands;
 import org.personalcontainers.cli.user.UiCommand;
 import org.personalcontainers.cli.user.UserCommands;
 import org.personalcontainers.cli.volume.VolumeCommands;
+import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.spec.SpellingSuggester;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -290,6 +295,25 @@ record CommandDispatcher(CliConsole console) {
       for (ExitCode code : ExitCode.values()) {
         out.print("  " + code.number() + "   " + code.description() + "\n");
       }
+    }
+  }
+
+  /** {@code pcctl version}. */
+  private static final class VersionCommand {
+
+    static CliCommand command() {
+      return CliCommand.of("pcctl version [--output FORMAT]")
+          .examples("pcctl version", "pcctl version --output json")
+          .add(OutputFormat.option())
+          .runs(VersionCommand::run);
+    }
+
+    private static ExitCode run(Invocation cli) {
+      SequencedMap<String, String> fields = new LinkedHashMap<>();
+      fields.put("pcctl", BuildVersion.NUMBER);
+      fields.put("java", System.getProperty("java.runtime.version"));
+      new KeyValueOutput(fields).print(cli.out(), cli.format());
+      return ExitCode.SUCCESS;
     }
   }
 }

@@ -1,10 +1,15 @@
 package org.personalcontainers.agent.executor;
 
+import java.util.List;
+import java.util.function.Supplier;
 import org.personalcontainers.core.json.StepPayload;
+import org.personalcontainers.core.port.BlockDevices;
+import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
@@ -101,5 +106,73 @@ public final class StepExecutor {
       case SwarmStep.ReplaceTasks replace -> stacks.replaceTasks(replace);
       case SwarmStep.UnpinService unpin -> stacks.unpin(unpin);
     };
+  }
+
+  /** Executes steps that change block volumes. The port checks their generations. */
+  private record BlockStepExecutor(BlockDevices devices) {
+    private static final String FREE_SPACE =
+        "free up space on the brick disks, or delete unused volumes; see: pcctl volume ls";
+
+    StepResult execute(BlockStep step) {
+      return switch (step) {
+        case BlockStep.AttachVolume(_, var volume, long generation, var createBytes) ->
+            StepResults.from(
+                devices.attach(volume, generation, createBytes),
+                createBytes.isPresent()
+                    ? FREE_SPACE
+                    : "restore it from a backup; or stop its stack, copy the image and repair it by hand"
+                        + ": e2fsck -f "
+                        + volume.image());
+        case BlockStep.DetachVolume(_, var volume, long generation) ->
+            StepResults.from(devices.detach(volume, generation));
+        case BlockStep.GrowVolume(_, var volume, long generation, long sizeBytes) ->
+            StepResults.from(devices.grow(volume, generation, sizeBytes), FREE_SPACE);
+        case BlockStep.WriteBrickFence(_, BrickFence fence) ->
+            StepResults.from(devices.fence(fence));
+      };
+    }
+  }
+
+  /** Executes the steps that recover from lost nodes. */
+  private record RecoveryStepExecutor(DockerDaemon docker, GlusterDaemon gluster) {
+    StepResult forceNewSwarm(SwarmStep.ForceNewSwarm step) {
+      return docker
+              .cluster()
+              .ifKnown()
+              .filter(swarm -> !swarm.id().equals(step.swarm()))
+              .isPresent()
+          ? StepResults.stale("this node is not a manager of swarm " + step.swarm())
+          : StepResults.from(docker.forceNewCluster(step.advertise()));
+    }
+
+    StepResult reset(StorageStep.ResetLostNode step) {
+      if (step.peer().isEmpty()) {
+        return StepResults.from(docker.leave());
+      }
+      return StepResults.ifKnown(
+          gluster.pool(),
+          pool ->
+              pool.self().equals(step.peer().get())
+                  ? resetAll()
+                  : StepResults.stale(
+                      "this node has Gluster peer ID %s, expected %s"
+                          .formatted(pool.self(), step.peer().get())));
+    }
+
+    /**
+     * The self-heal daemon is not observed, so it is killed before the reset, which is. glusterd
+     * can start it again until then.
+     */
+    private StepResult resetAll() {
+      List<Supplier<DaemonResult>> actions =
+          List.of(docker::leave, gluster::killClients, gluster::reset, gluster::killClients);
+      for (Supplier<DaemonResult> action : actions) {
+        DaemonResult result = action.get();
+        if (!(result instanceof DaemonResult.Done)) {
+          return StepResults.from(result);
+        }
+      }
+      return StepResults.done();
+    }
   }
 }

@@ -16,10 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.agent.network.HostAddresses;
 import org.personalcontainers.agent.network.MacvlanParentInterfaces;
-import org.personalcontainers.agent.network.ResolvConf;
 import org.personalcontainers.agent.system.KernelModules;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MachineStatus.ClockSync;
@@ -173,6 +174,32 @@ final class MachineInspector {
     File disk = directory.toFile();
     if (disk.getTotalSpace() > 0) {
       disks.put(path, DiskUsage.of(disk.getTotalSpace(), disk.getUsableSpace()));
+    }
+  }
+
+  /** Reads the DNS servers that the machine uses. */
+  private static final class ResolvConf {
+    private static final Pattern LINE = Pattern.compile("(?m)^nameserver[ \t]+([^\\s%]+)");
+    private static final IpAddress SYSTEMD_RESOLVED_STUB = new IpAddress("127.0.0.53");
+
+    /**
+     * Returns the DNS servers, or the upstream servers if systemd-resolved is in use. Returns empty
+     * if they cannot be determined.
+     */
+    public static Optional<SortedSet<IpAddress>> nameServers(NodeFileSystem files)
+        throws IOException {
+      Optional<SortedSet<IpAddress>> configured =
+          files.read("/etc/resolv.conf").flatMap(ResolvConf::parse);
+      return configured.filter(servers -> servers.contains(SYSTEMD_RESOLVED_STUB)).isPresent()
+          ? files.read("/run/systemd/resolve/resolv.conf").flatMap(ResolvConf::parse)
+          : configured;
+    }
+
+    private static Optional<SortedSet<IpAddress>> parse(String text) {
+      return InvalidValueException.ifValid(
+          () ->
+              new TreeSet<>(
+                  LINE.matcher(text).results().map(line -> new IpAddress(line.group(1))).toList()));
     }
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.LongPoller;
@@ -21,10 +22,12 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackList.State;
+import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.StackName;
 
 /**
@@ -335,5 +338,53 @@ public final class StackProgressWatcher {
       console.hint("To see the logs, run: pcctl stack logs " + name);
     }
     return ExitCode.FAILURE;
+  }
+
+  /** The last log lines of recently failed tasks, which usually show the cause of the failure. */
+  private record FailedTaskLogs(List<StackLogs.Line> lines) {
+    private static final long TAIL_LINES = 10;
+
+    /** Recent lines may not be available yet, and a busy swarm may not return them in time. */
+    private static final int MAX_ATTEMPTS = 3;
+
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+    /** Each attempt may contact all managers, and the rest of the error output waits for it. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    static FailedTaskLogs of(ApiClient client, StackName stack) {
+      long deadline = System.nanoTime() + TIMEOUT.toNanos();
+      FailedTaskLogs logs = fetch(client, stack);
+      for (int attempts = 1;
+          logs.lines().isEmpty() && attempts < MAX_ATTEMPTS && System.nanoTime() - deadline < 0;
+          attempts++) {
+        LockSupport.parkNanos(RETRY_DELAY.toNanos());
+        logs = fetch(client, stack);
+      }
+      return logs;
+    }
+
+    /** Returns no lines on failure, so that the rest of the error output is still printed. */
+    private static FailedTaskLogs fetch(ApiClient client, StackName stack) {
+      try {
+        return new FailedTaskLogs(
+            client
+                .send(
+                    ApiEndpoints.GET_STACK_LOGS
+                        .with(ApiParameters.STACK, stack)
+                        .with(ApiParameters.LOG_FAILED, true)
+                        .with(ApiParameters.LOG_TAIL, TAIL_LINES))
+                .lines());
+      } catch (CliException e) {
+        return new FailedTaskLogs(List.of());
+      }
+    }
+
+    void print(ServiceName service, CliConsole console) {
+      lines.stream()
+          .filter(line -> line.service().equals(service))
+          .map(line -> "    | " + TerminalSanitizer.sanitize(line.text()))
+          .forEach(console.err()::println);
+    }
   }
 }

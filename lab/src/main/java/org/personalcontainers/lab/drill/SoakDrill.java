@@ -170,7 +170,7 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
       }
       context.log("checking all files, the alerts, the backups and the copies of the databases");
       attempt("check the databases", databases::verify);
-attempt("check all files", () -> writers.forEach(it -> it.verify(context.anyRunningNode())));
+      attempt("check all files", () -> writers.forEach(it -> it.verify(context.anyRunningNode())));
       attempt(
           "send an alert",
           () -> {
@@ -337,17 +337,23 @@ attempt("check all files", () -> writers.forEach(it -> it.verify(context.anyRunn
           () ->
               report.failingProbes().isEmpty()
                   && status(context.nodes().getFirst())
-                      .filter(
-                          it ->
-                              hasRecovered(it.health()) && it.runningOperations().isEmpty())
+                      .filter(it -> hasRecovered(it.health()) && it.runningOperations().isEmpty())
                       .isPresent());
     }
 
     /** The warning about an I/O error stays for an hour after the volume works again. */
-private static boolean hasRecovered(HealthReport health) { List<FindingCode> problems = health.findings().stream().filter(it -> it.severity() != Severity.INFO).map(Finding::code).distinct().toList();
-return health.health() == HealthState.HEALTHY || problems.equals(List.of(FindingCode.BLOCK_VOLUME_IO_ERROR)); }
+    private static boolean hasRecovered(HealthReport health) {
+      List<FindingCode> problems =
+          health.findings().stream()
+              .filter(it -> it.severity() != Severity.INFO)
+              .map(Finding::code)
+              .distinct()
+              .toList();
+      return health.health() == HealthState.HEALTHY
+          || problems.equals(List.of(FindingCode.BLOCK_VOLUME_IO_ERROR));
+    }
 
-private void measureResources() {
+    private void measureResources() {
       for (RealNode node : context.nodes()) {
         Map<Resource, Long> values = new EnumMap<>(Resource.class);
         for (Resource resource : Resource.values()) {

@@ -42,7 +42,8 @@ class TutorialTest {
       Map.of(
           "pcctl cluster bootstrap",
           "y\n",
-          "pcctl stack deploy core", "\n\n",
+          "pcctl stack deploy core",
+          "\n\n",
           "pcctl cluster vip 192.168.1.10",
           "y\n",
           WINDOW,
@@ -118,7 +119,10 @@ class TutorialTest {
     return command
         .replace("backup@192.168.1.20", "root@" + pi1.address())
         .replace("192.168.1.10", new DemoApp(lab).floatingAddress())
-        .replace(DOMAIN, DOMAIN + " --set MINIFLUX_VERSION=2.2.6 --set POSTGRES_VERSION=17 --set VOLUME_SIZE=400M")
+        .replace(
+            DOMAIN,
+            DOMAIN
+                + " --set MINIFLUX_VERSION=2.2.6 --set POSTGRES_VERSION=17 --set VOLUME_SIZE=400M")
         .replace("Sun", later.format(DateTimeFormatter.ofPattern("EEE", Locale.ENGLISH)));
   }
 

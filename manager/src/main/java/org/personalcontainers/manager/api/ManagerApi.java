@@ -116,9 +116,8 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new OperationEndpoints(context).all());
     routes.addAll(new BackupEndpoints(context).all());
     routes.addAll(
-        new MaintenanceEndpoints(
-                new MaintenanceService(context, dependencies.self(), dependencies.health()))
-            .all());
+        OperationEndpoints.maintenance(
+            new MaintenanceService(context, dependencies.self(), dependencies.health())));
     VolumeReplicationService replication = new VolumeReplicationService(context);
     routes.add(
         ApiRoute.of(
@@ -139,9 +138,9 @@ public final class ManagerApi implements RequestHandler {
     StackTaskLookup tasks = new StackTaskLookup(context);
     routes.addAll(new WorkloadEndpoints(context, tasks).all());
     ExecRelay exec = new ExecRelay(context, tasks, new UserAuthenticator(users)::refresh);
-    routes.addAll(new ExecEndpoints(exec).all());
+    routes.addAll(WorkloadEndpoints.exec(exec));
     routes.addAll(new CertificateEndpoints(context).all());
-    routes.addAll(new VolumeHealEndpoints(context).all());
+    routes.addAll(OperationEndpoints.healing(context));
     routes.addAll(new SecretEndpoints(context).all());
     routes.addAll(new AlertEndpoints(new AlertService(context)).all());
     routes.addAll(new RegistryEndpoints(new RegistryLogins(context)).all());

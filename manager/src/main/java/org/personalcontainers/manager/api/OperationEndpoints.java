@@ -5,12 +5,15 @@ import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.manager.cluster.maintenance.MaintenanceService;
 import org.personalcontainers.manager.control.operation.OperationService;
 import org.personalcontainers.manager.control.operation.VolumeDeletionService;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.storage.data.DataDeletionService;
 import org.personalcontainers.manager.storage.data.VolumeMoveService;
+import org.personalcontainers.manager.storage.heal.SplitBrainService;
+import org.personalcontainers.manager.storage.heal.VolumeHealService;
 
 /** Endpoints for long-running operations. */
 record OperationEndpoints(ApiContext context) {
@@ -63,5 +66,33 @@ record OperationEndpoints(ApiContext context) {
       }
       context.cluster().awaitChange(changes, Duration.ofNanos(left));
     }
+  }
+
+  static List<ApiRoute> maintenance(MaintenanceService service) {
+    return List.of(
+        ApiRoute.of(ApiEndpoints.GET_MAINTENANCE, _ -> service.status()),
+        ApiRoute.of(ApiEndpoints.START_MAINTENANCE, service::start),
+        ApiRoute.of(ApiEndpoints.REBALANCE, service::rebalance),
+        ApiRoute.of(ApiEndpoints.SET_MAINTENANCE, service::configure));
+  }
+
+  static List<ApiRoute> healing(ApiContext context) {
+    SplitBrainService splitBrain = new SplitBrainService(context);
+    return List.of(
+        ApiRoute.of(
+            ApiEndpoints.HEAL_VOLUME,
+            request ->
+                new VolumeHealService(context)
+                    .heal(
+                        request,
+                        request.path(ApiParameters.VOLUME),
+                        request.query(ApiParameters.FULL_HEAL).orElse(false))),
+        ApiRoute.of(
+            ApiEndpoints.LIST_SPLIT_BRAIN,
+            request -> splitBrain.list(request.path(ApiParameters.VOLUME))),
+        ApiRoute.of(
+            ApiEndpoints.RESOLVE_SPLIT_BRAIN,
+            (request, body) ->
+                splitBrain.resolve(request, request.path(ApiParameters.VOLUME), body)));
   }
 }

@@ -78,14 +78,8 @@ record StackEndpoints(
             ApiEndpoints.UPLOAD_BIND_SOURCE,
             (apiRequest, piece) -> uploads.upload(apiRequest.path(STACK), piece, apiRequest)),
         ApiRoute.of(ApiEndpoints.ROLLBACK_STACK, this::rollback),
-        ApiRoute.of(
-            ApiEndpoints.STOP_STACK,
-            apiRequest ->
-                startOrStop(apiRequest, EventType.STACK_STOPPED, "stopped", StackStartStop::stop)),
-        ApiRoute.of(
-            ApiEndpoints.START_STACK,
-            apiRequest ->
-                startOrStop(apiRequest, EventType.STACK_STARTED, "started", StackStartStop::start)),
+        ApiRoute.of(ApiEndpoints.STOP_STACK, this::stop),
+        ApiRoute.of(ApiEndpoints.START_STACK, this::start),
         ApiRoute.of(ApiEndpoints.REMOVE_STACK, this::remove));
   }
 
@@ -197,17 +191,16 @@ record StackEndpoints(
                 setsEmail,
                 new ImageExistenceCheck(context, name, apiRequest.isDryRun())::validate,
                 apiRequest));
-    recordEvent(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
-    updateTracing(apiRequest);
-    return change;
+    return complete(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
   }
 
-  private DeployStackResult rollback(ApiRequest apiRequest) throws InterruptedException {
-    StackName name = apiRequest.path(STACK);
-    DeployStackResult change = new StackUpdater(context, name).rollback(apiRequest);
-    recordEvent(apiRequest, change, EventType.STACK_ROLLED_BACK, "rolled back");
-    updateTracing(apiRequest);
-    return change;
+  private DeployStackResult rollback(ApiRequest request) throws InterruptedException {
+    return complete(
+        request, updater(request).rollback(request), EventType.STACK_ROLLED_BACK, "rolled back");
+  }
+
+  private StackUpdater updater(ApiRequest request) {
+    return new StackUpdater(context, request.path(STACK));
   }
 
   private StackHistoryView historyView(ApiRequest apiRequest) {
@@ -230,35 +223,29 @@ record StackEndpoints(
     return change;
   }
 
-  /** An operation that keeps the stack's revisions. */
-  private interface Operation {
-    DeployStackResult apply(StackStartStop startStop, ApiRequest apiRequest)
-        throws InterruptedException;
+  private DeployStackResult stop(ApiRequest request) throws InterruptedException {
+    DeployStackResult change = new StackStartStop(context, updater(request)).stop(request);
+    return complete(request, change, EventType.STACK_STOPPED, "stopped");
   }
 
-  private DeployStackResult startOrStop(
-      ApiRequest apiRequest, EventType type, String verb, Operation operation)
+  private DeployStackResult start(ApiRequest request) throws InterruptedException {
+    DeployStackResult change = new StackStartStop(context, updater(request)).start(request);
+    return complete(request, change, EventType.STACK_STARTED, "started");
+  }
+
+  private DeployStackResult remove(ApiRequest request) throws InterruptedException {
+    DeployStackResult change = updater(request).remove(request);
+    return complete(request, change, EventType.STACK_REMOVED, "removed");
+  }
+
+  private DeployStackResult complete(
+      ApiRequest apiRequest, DeployStackResult change, EventType type, String verb)
       throws InterruptedException {
-    StackName name = apiRequest.path(STACK);
-    DeployStackResult change =
-        operation.apply(new StackStartStop(context, new StackUpdater(context, name)), apiRequest);
     recordEvent(apiRequest, change, type, verb);
-    updateTracing(apiRequest);
-    return change;
-  }
-
-  private DeployStackResult remove(ApiRequest apiRequest) throws InterruptedException {
-    StackName name = apiRequest.path(STACK);
-    DeployStackResult change = new StackUpdater(context, name).remove(apiRequest);
-    recordEvent(apiRequest, change, EventType.STACK_REMOVED, "removed");
-    updateTracing(apiRequest);
-    return change;
-  }
-
-  private void updateTracing(ApiRequest apiRequest) throws InterruptedException {
     if (apiRequest.path(STACK).equals(StackCatalogue.TRACING_STACK) && !apiRequest.isDryRun()) {
       SpecStackDeployer.updateTracing(context, context.attribution(apiRequest));
     }
+    return change;
   }
 
   private void recordEvent(

@@ -5,12 +5,15 @@ import static org.personalcontainers.core.api.ApiParameters.STACK;
 import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.ExecEvent;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.workload.exec.ExecRelay;
 import org.personalcontainers.manager.workload.registry.PushedImages;
 import org.personalcontainers.manager.workload.schedule.JobController;
 import org.personalcontainers.manager.workload.stack.StackTaskLookup;
+import org.personalcontainers.transport.http.ServerResponse;
 
-/** Endpoints for tasks, pushed images and scheduled jobs. */
+/** Endpoints for tasks, commands in containers, pushed images and scheduled jobs. */
 record WorkloadEndpoints(ApiContext context, StackTaskLookup tasks) {
   List<ApiRoute> all() {
     PushedImages images = new PushedImages(context);
@@ -22,10 +25,25 @@ record WorkloadEndpoints(ApiContext context, StackTaskLookup tasks) {
         ApiRoute.of(ApiEndpoints.LIST_IMAGES, _ -> images.list()),
         ApiRoute.of(ApiEndpoints.PUSH_IMAGE, (request, image) -> images.push(request, image)),
         ApiRoute.of(ApiEndpoints.PUSH_IMAGE_CHUNK, (_, chunk) -> images.push(chunk)),
-        ApiRoute.of(ApiEndpoints.PRUNE_IMAGES, request -> images.prune(request)),
+        ApiRoute.of(ApiEndpoints.PRUNE_IMAGES, images::prune),
         ApiRoute.of(ApiEndpoints.LIST_JOBS, request -> jobs.list(request.path(STACK))),
         ApiRoute.of(
             ApiEndpoints.RUN_JOB,
             (request, body) -> jobs.start(request, request.path(STACK), body.service())));
+  }
+
+  static List<ApiRoute> exec(ExecRelay relay) {
+    return List.of(
+        ApiRoute.streaming(
+            ApiEndpoints.EXEC,
+            (request, body) ->
+                ServerResponse.stream(
+                    "text/event-stream",
+                    ExecEvent.MAX_STALL,
+                    relay.prepare(request, request.path(STACK), body))),
+        ApiRoute.of(
+            ApiEndpoints.SEND_EXEC_INPUT,
+            (request, body) ->
+                relay.send(request.caller(), request.path(ApiParameters.EXEC_SESSION), body)));
   }
 }

@@ -9,7 +9,8 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.CommandRunner.Session;
 
 /**
- * The interactive gluster shell. A query costs one fiftieth of starting a new process. The shell stays open between polls. Thread-safe.
+ * The interactive gluster shell. A query costs one fiftieth of starting a new process. The shell
+ * stays open between polls. Thread-safe.
  */
 final class GlusterShell {
   /** Without stdbuf, output to a pipe would stay in the buffer. */
@@ -23,10 +24,10 @@ final class GlusterShell {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
   /** Longer than the polling interval of an idle node. */
-private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
-/** Limits the memory that the process can leak. */
-private static final int MAX_QUERIES = 100;
+  /** Limits the memory that the process can leak. */
+  private static final int MAX_QUERIES = 100;
 
   private final CommandRunner runner;
   private final Duration timeout;
@@ -35,7 +36,8 @@ private static final int MAX_QUERIES = 100;
   private volatile boolean waitingForPeers;
   private Optional<Session> session = Optional.empty();
   private boolean enabled = true;
-  private long lastUsed; private long queries;
+  private long lastUsed;
+  private long queries;
 
   GlusterShell(CommandRunner runner) {
     this(runner, RESPONSE_TIMEOUT, IDLE_TIMEOUT);
@@ -90,7 +92,9 @@ private static final int MAX_QUERIES = 100;
     if (response.isEmpty()) {
       enabled = false;
       closeSession();
-    } else if (++queries % MAX_QUERIES == 0) { closeSession(); }
+    } else if (++queries % MAX_QUERIES == 0) {
+      closeSession();
+    }
     return response.map(GlusterShell::stripBanner);
   }
 

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,9 +18,12 @@ import org.personalcontainers.core.spec.SettingName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.spec.TimeZoneName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.spec.tree.YamlNode.Entry;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 
 /** Parses all sections of cluster.yml, and continues after errors. */
 record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
@@ -99,5 +103,96 @@ record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {
             stacks,
             Optional.of(variables).filter(it -> !it.isEmpty()));
     return new ClusterSpecResult.Valid(spec, context.origins());
+  }
+
+  /** Parses the {@code failover} section. */
+  private static final class FailoverParser {
+    static final SpecSection<FailoverSpec> KEYS = new SpecSection<>();
+
+    private static final SpecKey<Duration> AFTER =
+        KEYS.key(
+                "after",
+                ScalarTypes.custom("6s", SpecDurations::failover).printedAs(SpecDurations::format),
+                FailoverSpec::after)
+            .orDefault(FailoverSpec.DEFAULT.after(), "the shortest safe value");
+
+    static Optional<FailoverSpec> parse(MappingReader fields) {
+      return fields.read(AFTER).map(FailoverSpec::new);
+    }
+  }
+
+  /** Parses the {@code maintenance} section. */
+  private static final class MaintenanceParser {
+    static final SpecSection<MaintenanceSpec> KEYS = new SpecSection<>();
+    private static final SpecKey<MaintenanceSpec.Window> WINDOW =
+        KEYS.optionalKey(
+            "window",
+            ScalarTypes.custom("\"Sun 04:00\"", MaintenanceSpec.Window::new)
+                .printedAs(window -> "\"" + window + "\""),
+            MaintenanceSpec::window);
+    private static final SpecKey<TimeZoneName> TIME_ZONE =
+        KEYS.key("time_zone", BackupParser.ZONE, MaintenanceSpec::timeZone)
+            .orDefault(TimeZoneName.UTC, "the same on all nodes");
+    private static final SpecKey<Boolean> PRUNE =
+        KEYS.key("prune", ScalarTypes.bool(), MaintenanceSpec::prune)
+            .orDefault(true, "unused images are deleted before a disk fills up");
+
+    static MaintenanceSpec parse(MappingReader fields) {
+      return new MaintenanceSpec(
+          fields.read(WINDOW),
+          fields.read(TIME_ZONE).orElse(TimeZoneName.UTC),
+          fields.read(PRUNE).orElse(true));
+    }
+  }
+
+  /** Parses the {@code stacks} section. */
+  private record StacksParser(ParseContext context) {
+    static final SpecSection<StackSpec> KEYS = new SpecSection<>();
+
+    private static final String SET =
+        KEYS.collection("set", NamedEntries.TEXT.byName(), StackSpec::settings);
+
+    private static final String EXAMPLE = "core: {set: {traefik_version: v3.7.15}}";
+
+    SortedMap<StackName, StackSpec> parse(MappingReader root) {
+      SortedMap<StackName, StackSpec> stacks = new TreeMap<>();
+      Optional<Mapping> mapping =
+          root.mapping(ClusterSpecParser.STACKS, "stacks: {" + EXAMPLE + "}");
+      for (Entry entry : mapping.map(Mapping::entries).orElse(List.of())) {
+        stack(root.path(ClusterSpecParser.STACKS).key(entry.key()), entry)
+            .ifPresent(stack -> stacks.put(stack.name(), stack));
+      }
+      if (stacks.containsKey(new StackName("core"))
+          && stacks.containsKey(new StackName("haproxy"))) {
+        context.add(
+            root.path(ClusterSpecParser.STACKS),
+            mapping.orElseThrow().position(),
+            "the stacks core and haproxy cannot run together: both are an ingress on ports 80 and 443",
+            "remove one of them");
+      }
+      root.recordOrigin(ClusterSpecParser.STACKS);
+      return stacks;
+    }
+
+    private Optional<StackSpec> stack(KeyPath path, Entry entry) {
+      Optional<StackName> name = NamedEntries.key(context, path, entry, StackName::new);
+      SortedMap<SettingName, String> settings = new TreeMap<>();
+      String example = path.last() + ": {set: {traefik_version: v3.7.15}}";
+      MappingReader.mapping(context, path, entry.value(), example)
+          .map(mapping -> new MappingReader(context, path, mapping, KEYS.names()))
+          .ifPresent(fields -> settings(fields, SET, settings));
+      return name.map(stack -> new StackSpec(stack, settings));
+    }
+
+    void settings(MappingReader stack, String key, SortedMap<SettingName, String> settings) {
+      Optional<Mapping> mapping = stack.mapping(key, key + ": {traefik_version: v3.7.15}");
+      for (Entry entry : mapping.map(Mapping::entries).orElse(List.of())) {
+        KeyPath path = stack.path(key).key(entry.key());
+        Optional<SettingName> name = NamedEntries.key(context, path, entry, SettingName::new);
+        Optional<String> value = NamedEntries.text(context, path, entry);
+        name.ifPresent(setting -> value.ifPresent(text -> settings.put(setting, text)));
+      }
+      stack.recordOrigin(key);
+    }
   }
 }

@@ -38,7 +38,7 @@ public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
   private final Runnable onChange;
   private final SortedMap<NodeName, AgentSession> sessions = new TreeMap<>();
   private SortedMap<NodeName, NodeSpec> checkedNodes = new TreeMap<>();
-private BiConsumer<NodeName, String> onDiskRollback = (_, _) -> {};
+  private BiConsumer<NodeName, String> onDiskRollback = (_, _) -> {};
 
   /**
    * Creates the gateway.
@@ -111,19 +111,22 @@ private BiConsumer<NodeName, String> onDiskRollback = (_, _) -> {};
    */
   private Optional<AgentSession> session(NodeName name) {
     SortedMap<NodeName, NodeSpec> nodes = specNodes.get();
-    if (!nodes.equals(checkedNodes)) { sessions
-        .values()
-        .removeIf(
-            session -> {
-              boolean unchanged =
-                  Optional.ofNullable(nodes.get(session.node().name()))
-                      .filter(node -> node.address().equals(session.node().address()))
-                      .isPresent();
-              if (!unchanged) {
-                session.close();
-              }
-              return !unchanged;
-            }); } checkedNodes = nodes;
+    if (!nodes.equals(checkedNodes)) {
+      sessions
+          .values()
+          .removeIf(
+              session -> {
+                boolean unchanged =
+                    Optional.ofNullable(nodes.get(session.node().name()))
+                        .filter(node -> node.address().equals(session.node().address()))
+                        .isPresent();
+                if (!unchanged) {
+                  session.close();
+                }
+                return !unchanged;
+              });
+    }
+    checkedNodes = nodes;
     return Optional.ofNullable(nodes.get(name))
         .map(node -> sessions.computeIfAbsent(name, _ -> open(node)));
   }

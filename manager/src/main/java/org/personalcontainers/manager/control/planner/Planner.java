@@ -2,11 +2,15 @@ package org.personalcontainers.manager.control.planner;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanBuilder;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.gluster.plan.GlusterPlanner;
 import org.personalcontainers.gluster.plan.LocalVolumePlanner;
 import org.personalcontainers.gluster.plan.StorageTlsPlanner;
@@ -50,5 +54,21 @@ public final class Planner {
     PlanBuilder builder = new PlanBuilder(input);
     planners.forEach(planner -> planner.plan(input, builder));
     return builder.build();
+  }
+
+  /** Stops and removes the background jobs of operations that are no longer running. */
+  private static final class JobCleanupPlanner implements ResourcePlanner {
+    @Override
+    public void plan(PlanningInput input, PlanBuilder builder) {
+      for (NodeStatus status : input.statuses().values()) {
+        for (JobReport job : status.jobs()) {
+          if (!input.ledger().operations().isRunning(job.id().operation())) {
+            builder.add(
+                PlanSubject.Kind.OPERATION.named(job.id().operation()),
+                new HostStep.RemoveJob(status.node(), job.id()));
+          }
+        }
+      }
+    }
   }
 }

@@ -33,7 +33,6 @@ import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.reconciler.RetryingStepTracker;
 import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.store.events.EventSink;
-import org.personalcontainers.manager.store.events.LeadershipEvents;
 
 /**
  * Publishes the last reconcile pass to other threads, wakes long polls, and writes the event log.
@@ -391,6 +390,70 @@ public final class ReconcileRecorder implements ReconcileListener {
               EventSubject.node(task.oldNode()),
               "removed; replaced by " + task.newNode());
         }
+      }
+    }
+  }
+
+  /**
+   * Records events when this manager starts and stops reconciling. With a slow disk or an
+   * unwritable store, the leader loop can restart every few seconds for hours, so each reason is
+   * recorded only once. Confined to the reconciler thread, except for {@link #stallReason}.
+   */
+  private static final class LeadershipEvents {
+    /** Further reasons would add no information. */
+    private static final int MAX_REASONS = 10;
+
+    private final EventLog eventLog;
+
+    /** The reasons for stopping since the last successful pass. */
+    private final Set<String> failureReasons = new HashSet<>();
+
+    private long term;
+    private boolean reconciling;
+    private boolean awaitingBootstrap;
+    private volatile Optional<String> stallReason = Optional.empty();
+
+    public LeadershipEvents(EventLog eventLog) {
+      this.eventLog = eventLog;
+    }
+
+    /** Returns the last reason for stopping if the leader has repeatedly failed to reconcile. */
+    public Optional<String> stallReason() {
+      return stallReason;
+    }
+
+    public void onStarted(long newTerm) {
+      term = newTerm;
+      reconciling = false;
+      if (failureReasons.isEmpty() && !awaitingBootstrap) {
+        recordStart();
+      }
+    }
+
+    private void recordStart() {
+      eventLog.recordLocal(EventType.LEADER_ELECTED, "became leader in term " + term);
+    }
+
+    /** Called when a step is dispatched or the plan is empty. */
+    public void onReconciling() {
+      reconciling = true;
+      stallReason = Optional.empty();
+      if (!failureReasons.isEmpty()) {
+        failureReasons.clear();
+        recordStart();
+      }
+    }
+
+    public void onStopped(String reason, boolean awaitsBootstrap) {
+      awaitingBootstrap = awaitsBootstrap;
+      if (awaitingBootstrap) {
+        return;
+      }
+      // One failure is normal when leadership is lost immediately.
+      stallReason =
+          reconciling || failureReasons.isEmpty() ? Optional.empty() : Optional.of(reason);
+      if (reconciling || (failureReasons.size() < MAX_REASONS && failureReasons.add(reason))) {
+        eventLog.recordLocal(EventType.LEADER_STOPPED, "stopped reconciling: " + reason);
       }
     }
   }
