@@ -88,13 +88,13 @@ final class AgentStateSamplesTest {
             "HaproxyConfigEndpoint",
             "HaproxyUiBackend",
             "IncompleteSwarmInitDetector",
-            "JoinFileLoader"));
+            "JoinService"));
     assertEquals(
         Set.of(
             "BackupJobs",
             "DatabaseContainer",
             "FileFenceStore",
-            "ImageDirectory",
+            "ImageLoader",
             "InternalIngressForwarder",
             "JobFiles",
             "KeepalivedUnit",

@@ -21,6 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.health.Finding;
+import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.Severity;
