@@ -84,10 +84,10 @@ final class AgentStateSamplesTest {
     // Their files are not parsed, are temporary, or are written by the operator.
     writers.removeAll(
         Set.of(
-            "ClonedDiskCheck",
             "HaproxyConfigEndpoint",
             "HaproxyUiBackend",
             "IncompleteSwarmInitDetector",
+            "JoinFileLoader",
             "JoinService"));
     assertEquals(
         Set.of(

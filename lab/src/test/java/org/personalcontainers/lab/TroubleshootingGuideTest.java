@@ -151,7 +151,8 @@ class TroubleshootingGuideTest {
     return LITERAL
         .matcher(argument)
         .results()
-        .map(literal -> literal.group(1).strip())
+        .flatMap(literal -> Stream.of(literal.group(1).split("%s")))
+        .map(String::strip)
         .filter(text -> text.length() >= MIN_LENGTH)
         .reduce((one, other) -> other.length() > one.length() ? other : one);
   }

@@ -33,6 +33,10 @@ public final class ClusterCommands {
   private ClusterCommands() {}
 
   public static CommandGroup group() {
+    return addRecovery(operations());
+  }
+
+  private static CommandGroup operations() {
     return new CommandGroup()
         .add(
             "bootstrap",
@@ -81,7 +85,11 @@ public final class ClusterCommands {
         .add(
             "doctor",
             "Check the nodes, the network, the volumes and the ingress",
-            ClusterDoctorCommand::command)
+            ClusterDoctorCommand::command);
+  }
+
+  private static CommandGroup addRecovery(CommandGroup group) {
+    return group
         .add(
             "history",
             "List revisions of cluster.yml, or show one revision",
