@@ -38,7 +38,7 @@ class PeerOperationsTest {
         assertInstanceOf(DaemonResult.Indeterminate.class, gluster.restore(LOST));
     assertTrue(unchanged.reason().contains("cd8ec910"), unchanged.reason());
     List<String> ran = new ArrayList<>(runner.executed());
-    ran.removeIf(line -> line.contains("gluster --mode"));
+    ran.removeIf(line -> line.contains("--mode=script"));
     assertEquals(
         "sed -i s/^UUID=.*/UUID=" + LOST + "/ /var/lib/glusterd/glusterd.info", ran.get(0));
     assertEquals("systemctl restart glusterd", ran.getLast());
