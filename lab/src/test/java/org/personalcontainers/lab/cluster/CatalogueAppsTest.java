@@ -148,8 +148,9 @@ class CatalogueAppsTest {
   void nodeReturns() {
     assumeFalse(victim.isRunning());
     lab.boot(victim.name(), BrickDiskState.ATTACHED);
-    ClusterHealthCheck.await(lab, TIMEOUT);
+    // The heal compares every image completely, and the cluster converges only after it.
     new BlockStoreProbe(lab).awaitHealed();
+    ClusterHealthCheck.await(lab, TIMEOUT);
   }
 
   @ParameterizedTest
