@@ -1,9 +1,9 @@
 package org.personalcontainers.manager;
 
 import java.io.IOException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.core.process.BuildVersion;
+import org.personalcontainers.manager.server.HeapLimiter;
 import org.personalcontainers.manager.server.Manager;
 import org.personalcontainers.manager.server.ManagerPaths;
 import org.personalcontainers.transport.acceptor.RefusalLog;
@@ -28,9 +28,7 @@ public final class Main {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> close(manager)));
       notifyReady();
       log("personal-containers-manager " + BuildVersion.NUMBER + " is listening");
-      // Returns the memory that was needed only during startup to the operating system.
-      System.gc();
-      new CountDownLatch(1).await();
+      HeapLimiter.run();
     } catch (Exception e) {
       System.err.println("personal-containers-manager failed to start: " + e);
       System.exit(1);

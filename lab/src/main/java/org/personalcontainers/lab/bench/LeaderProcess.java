@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.lab.real.Checkout;
+import org.personalcontainers.manager.server.HeapLimiter;
 import org.personalcontainers.manager.server.Manager;
 import org.personalcontainers.manager.server.ManagerPaths;
 import org.personalcontainers.manager.server.ManagerPorts;
@@ -81,6 +82,7 @@ final class LeaderProcess implements AutoCloseable {
               System.err.println(message + ": " + cause);
               runtime.halt(1);
             });
+    Thread.startVirtualThread(HeapLimiter::run);
     while (System.in.read() >= 0) {
       System.gc();
       System.out.println(runtime.totalMemory() - runtime.freeMemory());

@@ -31,6 +31,8 @@ class FullStoreTest {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags());
+    // The rest of the heap is for the nodes of a large cluster.
+    command.add("-Xmx48m");
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(List.of(FullStoreProcess.class.getName(), directory.resolve("disk").toString()));
     Path output = directory.resolve("output");
