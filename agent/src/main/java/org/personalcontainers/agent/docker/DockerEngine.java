@@ -469,7 +469,7 @@ public final class DockerEngine implements DockerDaemon {
   private record SwarmQuorumRecovery(DockerApiClient api) {
     private static final String NO_LEADER = "does not have a leader";
 
-    public DaemonResult force(String listenAddress, IpAddress advertise) {
+    DaemonResult force(String listenAddress, IpAddress advertise) {
       ObjectNode request =
           JsonNodeFactory.instance
               .objectNode()

@@ -413,16 +413,16 @@ public final class ReconcileRecorder implements ReconcileListener {
     private boolean awaitingBootstrap;
     private volatile Optional<String> stallReason = Optional.empty();
 
-    public LeadershipEvents(EventLog eventLog) {
+    LeadershipEvents(EventLog eventLog) {
       this.eventLog = eventLog;
     }
 
     /** Returns the last reason for stopping if the leader has repeatedly failed to reconcile. */
-    public Optional<String> stallReason() {
+    Optional<String> stallReason() {
       return stallReason;
     }
 
-    public void onStarted(long newTerm) {
+    void onStarted(long newTerm) {
       term = newTerm;
       reconciling = false;
       if (failureReasons.isEmpty() && !awaitingBootstrap) {
@@ -435,7 +435,7 @@ public final class ReconcileRecorder implements ReconcileListener {
     }
 
     /** Called when a step is dispatched or the plan is empty. */
-    public void onReconciling() {
+    void onReconciling() {
       reconciling = true;
       stallReason = Optional.empty();
       if (!failureReasons.isEmpty()) {
@@ -444,7 +444,7 @@ public final class ReconcileRecorder implements ReconcileListener {
       }
     }
 
-    public void onStopped(String reason, boolean awaitsBootstrap) {
+    void onStopped(String reason, boolean awaitsBootstrap) {
       awaitingBootstrap = awaitsBootstrap;
       if (awaitingBootstrap) {
         return;
