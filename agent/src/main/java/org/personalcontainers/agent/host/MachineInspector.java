@@ -186,8 +186,7 @@ final class MachineInspector {
      * Returns the DNS servers, or the upstream servers if systemd-resolved is in use. Returns empty
      * if they cannot be determined.
      */
-    public static Optional<SortedSet<IpAddress>> nameServers(NodeFileSystem files)
-        throws IOException {
+    static Optional<SortedSet<IpAddress>> nameServers(NodeFileSystem files) throws IOException {
       Optional<SortedSet<IpAddress>> configured =
           files.read("/etc/resolv.conf").flatMap(ResolvConf::parse);
       return configured.filter(servers -> servers.contains(SYSTEMD_RESOLVED_STUB)).isPresent()
