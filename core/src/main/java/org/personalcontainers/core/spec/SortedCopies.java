@@ -14,7 +14,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Creates immutable sorted copies of collections, so that iteration order is deterministic. */
+/**
+ * Creates immutable sorted copies of collections, so that iteration order is deterministic. Copies
+ * that are found equal share their content. That makes the next comparison fast, and the leader
+ * does not keep a list of all hosts for each node.
+ */
 public final class SortedCopies {
   private SortedCopies() {}
 
@@ -44,9 +48,8 @@ public final class SortedCopies {
   /** An immutable sorted map that caches its hash code and never needs to be copied. */
   private static final class FrozenMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
       implements SortedMap<K, V> {
-    private final SortedMap<K, V> content;
+    private volatile SortedMap<K, V> content;
     private int hash;
-    private @Nullable FrozenMap<?, ?> knownEqual;
 
     FrozenMap(Map<K, V> map) {
       this.content = Collections.unmodifiableSortedMap(new TreeMap<>(map));
@@ -98,30 +101,16 @@ public final class SortedCopies {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // Equal content has the same type.
     public boolean equals(@Nullable Object other) {
-      if (other == this || other == knownEqual) {
-        return true;
+      if (!(other instanceof FrozenMap<?, ?> frozen)) {
+        return super.equals(other);
       }
-      return other instanceof FrozenMap<?, ?> frozen ? equalsFrozen(frozen) : super.equals(other);
-    }
-
-    /** Caches a positive result, because every reconcile pass compares the same maps again. */
-    private boolean equalsFrozen(FrozenMap<?, ?> other) {
-      if (other.hashCode() != hashCode() || other.size() != size() || !hasEntriesOf(other)) {
-        return false;
+      boolean equal = frozen.hashCode() == hashCode() && content.equals(frozen.content);
+      if (equal) {
+        content = (SortedMap<K, V>) frozen.content;
       }
-      knownEqual = other;
-      return true;
-    }
-
-    private boolean hasEntriesOf(FrozenMap<?, ?> other) {
-      Iterator<? extends Entry<?, ?>> otherEntries = other.entrySet().iterator();
-      for (Entry<K, V> entry : entrySet()) {
-        if (!entry.equals(otherEntries.next())) {
-          return false;
-        }
-      }
-      return true;
+      return equal;
     }
 
     @Override
@@ -136,9 +125,8 @@ public final class SortedCopies {
   /** An immutable sorted set that caches its hash code and never needs to be copied. */
   private static final class FrozenSet<T extends Comparable<T>> extends AbstractSet<T>
       implements SortedSet<T> {
-    private final SortedSet<T> content;
+    private volatile SortedSet<T> content;
     private int hash;
-    private @Nullable FrozenSet<?> knownEqual;
 
     FrozenSet(Collection<T> elements) {
       this.content = Collections.unmodifiableSortedSet(new TreeSet<>(elements));
@@ -190,30 +178,16 @@ public final class SortedCopies {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // Equal content has the same type.
     public boolean equals(@Nullable Object other) {
-      if (other == this || other == knownEqual) {
-        return true;
+      if (!(other instanceof FrozenSet<?> frozen)) {
+        return super.equals(other);
       }
-      return other instanceof FrozenSet<?> frozen ? equalsFrozen(frozen) : super.equals(other);
-    }
-
-    /** Caches a positive result, because every reconcile pass compares the same sets again. */
-    private boolean equalsFrozen(FrozenSet<?> other) {
-      if (other.hashCode() != hashCode() || other.size() != size() || !hasElementsOf(other)) {
-        return false;
+      boolean equal = frozen.hashCode() == hashCode() && content.equals(frozen.content);
+      if (equal) {
+        content = (SortedSet<T>) frozen.content;
       }
-      knownEqual = other;
-      return true;
-    }
-
-    private boolean hasElementsOf(FrozenSet<?> other) {
-      Iterator<?> otherElements = other.iterator();
-      for (T element : this) {
-        if (!element.equals(otherElements.next())) {
-          return false;
-        }
-      }
-      return true;
+      return equal;
     }
 
     @Override

@@ -63,4 +63,22 @@ class SortedCopiesTest {
     assertEquals(List.of("a", "b"), List.copyOf(SortedCopies.copy(source).keySet()));
     assertEquals(List.of("a", "b"), List.copyOf(SortedCopies.copy(List.of("b", "a"))));
   }
+
+  @Test
+  void equalCopiesShareTheirContent() {
+    SortedMap<String, List<Integer>> one = SortedCopies.copy(Map.of("a", List.of(1)));
+    SortedMap<String, List<Integer>> other = SortedCopies.copy(Map.of("a", List.of(1)));
+    assertEquals(one, other);
+    assertSame(one.get("a"), other.get("a"));
+  }
+
+  @Test
+  void copiesWithEqualHashCodesKeepTheirContent() {
+    SortedSet<String> set = SortedCopies.copy(Set.of("Aa"));
+    SortedMap<String, Integer> map = SortedCopies.copy(Map.of("Aa", 1));
+    assertNotEquals(set, SortedCopies.copy(Set.of("BB")));
+    assertNotEquals(map, SortedCopies.copy(Map.of("BB", 1)));
+    assertEquals("Aa", set.first());
+    assertEquals("Aa", map.firstKey());
+  }
 }
