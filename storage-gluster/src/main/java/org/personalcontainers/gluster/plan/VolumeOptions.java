@@ -109,6 +109,8 @@ public final class VolumeOptions {
   static SortedMap<String, String> forNewVolume(PlanningInput input, VolumeName volume) {
     TreeMap<String, String> options = new TreeMap<>(of(input));
     options.putAll(volume.equals(BlockVolumeName.STORE) ? BLOCK_STORE : CACHES);
+    // At INFO, each heal query adds a dozen lines to every brick's log, which wears out SD cards.
+    options.put("diagnostics.brick-log-level", "WARNING");
     options.put(AUTH_ALLOW, addresses(input));
     return SortedCopies.copy(options);
   }
