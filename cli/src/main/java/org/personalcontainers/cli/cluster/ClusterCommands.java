@@ -33,10 +33,10 @@ public final class ClusterCommands {
   private ClusterCommands() {}
 
   public static CommandGroup group() {
-    return addRecovery(operations());
+    return addRecovery(routineCommands());
   }
 
-  private static CommandGroup operations() {
+  private static CommandGroup routineCommands() {
     return new CommandGroup()
         .add(
             "bootstrap",

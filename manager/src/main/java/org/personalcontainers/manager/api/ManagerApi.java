@@ -112,7 +112,6 @@ public final class ManagerApi implements RequestHandler {
                 context, health, dependencies.usage(), dependencies.tracer(), dependencies.self())
             .all());
     routes.addAll(new EventEndpoints(context).all());
-    routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new OperationEndpoints(context).all());
     routes.addAll(new BackupEndpoints(context).all());
     routes.addAll(
@@ -124,7 +123,6 @@ public final class ManagerApi implements RequestHandler {
             ApiEndpoints.REPLICATE_VOLUME,
             (request, body) ->
                 replication.replicate(request, request.path(ApiParameters.VOLUME), body.from())));
-    routes.add(new NodeSafetyEndpoint(context, dependencies.self()).route());
     routes.addAll(new SpecEndpoints(context).all());
     ClusterRecovery recovery = new ClusterRecovery(context, dependencies.self(), context.agents());
     routes.add(ApiRoute.of(ApiEndpoints.DIAGNOSE_RECOVERY, recovery::diagnose));

@@ -11,8 +11,11 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.ClusterUsage;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NetworkList;
+import org.personalcontainers.core.api.NodeSafety;
+import org.personalcontainers.core.api.RecentUsage;
 import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.api.VolumeStatusList;
 import org.personalcontainers.core.health.EventSubject;
@@ -28,6 +31,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.manager.cluster.node.NodeSafetyView;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
@@ -42,9 +46,10 @@ import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
 import org.personalcontainers.manager.storage.backup.BackupService;
 import org.personalcontainers.manager.storage.heal.VolumeHealService;
 import org.personalcontainers.manager.workload.stack.NamedVolumeView;
+import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 
 /**
- * Endpoints for status and approvals.
+ * Endpoints for status, resource usage and approvals.
  *
  * @param self this manager's node
  */
@@ -73,7 +78,12 @@ record StatusEndpoints(
         ApiRoute.of(ApiEndpoints.LIST_NETWORKS, this::networks),
         ApiRoute.of(ApiEndpoints.LIST_VOLUMES, this::volumes),
         ApiRoute.of(ApiEndpoints.GET_VOLUME_STATUS, this::volumeStatus),
-        ApiRoute.of(ApiEndpoints.GET_TRACE, _ -> tracer.trace()));
+        ApiRoute.of(ApiEndpoints.GET_TRACE, _ -> tracer.trace()),
+        ApiRoute.of(ApiEndpoints.CHECK_NODE_SAFETY, this::nodeSafety),
+        ApiRoute.of(ApiEndpoints.GET_USAGE, this::currentUsage),
+        ApiRoute.of(ApiEndpoints.GET_RECENT_USAGE, this::lastHour),
+        ApiRoute.of(ApiEndpoints.GET_NODE_USAGE, this::nodeHistory),
+        ApiRoute.of(ApiEndpoints.GET_SERVICE_USAGE, this::serviceHistory));
   }
 
   private ClusterInfo clusterInfo(ApiRequest apiRequest) {
@@ -253,5 +263,37 @@ record StatusEndpoints(
             .toList(),
         snapshot.ageSeconds(),
         named);
+  }
+
+  /** Uses only the leader's own observations, because cached ones may be outdated. */
+  private NodeSafety nodeSafety(ApiRequest request) {
+    ClusterSnapshot snapshot = ClusterSnapshot.of(context.lastPass());
+    ClusterStatus status =
+        new StatusView(context.cluster(), self).of(snapshot, context.leader(self));
+    return new NodeSafetyView(context, new StackTaskLookup(context))
+        .of(request.path(ApiParameters.NODE), snapshot.input(), status.managers());
+  }
+
+  private ClusterUsage currentUsage(ApiRequest apiRequest) throws InterruptedException {
+    context.state(); // Fails if there is no cluster.
+    return usage.current();
+  }
+
+  private RecentUsage lastHour(ApiRequest apiRequest) throws InterruptedException {
+    usage.ensureHistory();
+    return usage.lastHour(context.state().spec().nodes().keySet());
+  }
+
+  private ClusterUsage.History nodeHistory(ApiRequest apiRequest) throws InterruptedException {
+    NodeName node = apiRequest.path(ApiParameters.NODE);
+    if (!context.state().spec().nodes().containsKey(node)) {
+      throw ApiException.notFound("no such node: \"" + node + "\"", ApiParameters.NODE.remedy());
+    }
+    usage.ensureHistory();
+    return usage.history(node);
+  }
+
+  private ClusterUsage.History serviceHistory(ApiRequest apiRequest) {
+    return usage.history(apiRequest.path(ApiParameters.SWARM_SERVICE));
   }
 }

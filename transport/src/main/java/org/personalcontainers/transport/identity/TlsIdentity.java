@@ -63,13 +63,6 @@ public final class TlsIdentity {
     return member;
   }
 
-  /** Returns the same key with a self-signed certificate, as before admission. */
-  public TlsIdentity withoutMembership(String name) {
-    KeyPair pair = new KeyPair(publicKey(), key);
-    return new TlsIdentity(
-        key, List.of(X509Certificates.createSelfSigned(CertificateSubject.selfSigned(name), pair)));
-  }
-
   public X509Certificate certificate() {
     return chain.getFirst();
   }

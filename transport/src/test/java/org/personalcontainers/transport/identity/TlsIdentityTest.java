@@ -65,10 +65,9 @@ class TlsIdentityTest {
     assertEquals(
         Optional.of(new RemotePeer.Certified(CertificateRole.AGENT, "pi1", member.fingerprint())),
         member.member());
-    TlsIdentity removed = member.withoutMembership("pi1");
-    assertEquals(Optional.empty(), removed.cluster());
-    assertEquals(Optional.empty(), removed.member());
-    assertEquals(member.fingerprint(), removed.fingerprint());
+    TlsIdentity pending = TlsIdentity.selfSigned("pi1");
+    assertEquals(Optional.empty(), pending.cluster());
+    assertEquals(Optional.empty(), pending.member());
   }
 
   @Test

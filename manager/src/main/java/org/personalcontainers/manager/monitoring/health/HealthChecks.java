@@ -11,7 +11,7 @@ final class HealthChecks {
   private static final List<HealthCheck> ALL =
       List.of(
           // Quorum and identity
-          new RevokedManagerHealthCheck(),
+          ManagerHealthCheck::checkRevoked,
           new QuorumHealthCheck(),
           new IdentityHealthCheck(),
 
@@ -30,7 +30,7 @@ final class HealthChecks {
           new HostConfigurationHealthCheck(),
 
           // Managers
-          new LeaderConnectionHealthCheck(),
+          ManagerHealthCheck::checkLeaderConnection,
           new ManagerHealthCheck(),
           new VersionHealthCheck(),
 
