@@ -31,7 +31,7 @@ import org.personalcontainers.transport.http.ClientResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Grows a cluster of simulated agents under one real leader, and measures the leader. */
+/** Bootstraps a cluster of simulated agents at each size, and measures the leader. */
 @Command(
     name = "scale",
     mixinStandardHelpOptions = true,
@@ -67,7 +67,6 @@ public final class ScaleBench implements Callable<Integer> {
   private List<String> flags = new ArrayList<>();
 
   private final long startNanos = System.nanoTime();
-  private int stacks;
 
   @Override
   public Integer call() throws IOException {
@@ -75,34 +74,41 @@ public final class ScaleBench implements Callable<Integer> {
       throw new LabException.InvalidRequestException(
           "--nodes must be from 3 to 250, and --seconds must be at least 1");
     }
-    Path root = Files.createTempDirectory("pc-scale");
-    Path sockets = root.resolve("run/personal-containers");
+
     List<String> table =
         new ArrayList<>(
             List.of(
                 "NODES  SERVICES  RSS MB  LIVE HEAP MB  IDLE CPU %  STATUS MS: MEDIAN     MAX     CPU  HEALTH"));
+    try {
+      for (int size : new TreeSet<>(sizes)) {
+        table.add(run(size));
+        log(table.getLast());
+      }
+    } finally {
+      table.forEach(System.out::println);
+    }
+    return 0;
+  }
+
+  private String run(int size) throws IOException {
+    Path root = Files.createTempDirectory("pc-scale");
+    Path sockets = root.resolve("run/personal-containers");
     try (SimulatedAgents agents = new SimulatedAgents();
         LeaderProcess leader = new LeaderProcess(root, flags);
         BoundedHttpClient client =
             BoundedHttpClient.unix(sockets.resolve("manager.sock"), 8 << 20)) {
-      String yaml = agents.prepareBootstrap(sockets.resolve("agent.sock"));
+      String yaml = agents.prepareBootstrap(sockets.resolve("agent.sock"), size);
       log("the manager has started with a live heap of " + (leader.liveHeapBytes() >> 20) + " MB");
       client.send(
           ApiEndpoints.BOOTSTRAP.call(
               new BootstrapMessages.Request(Optional.of(yaml), Optional.empty())),
           TIMEOUT);
       awaitConvergence(client);
-      for (int size : new TreeSet<>(sizes)) {
-        log("growing to " + size + " nodes");
-        while (stacks * SERVICES_PER_STACK < size * SERVICES_PER_NODE) {
-          deploy(client, new StackName("stack" + stacks++));
-        }
-        awaitConvergence(client);
-        agents.growTo(size, sockets.resolve("manager.sock"));
-        awaitConvergence(client);
-        table.add(measure(leader, client));
-        log(table.getLast());
+      for (int i = 0; i * SERVICES_PER_STACK < size * SERVICES_PER_NODE; i++) {
+        deploy(client, new StackName("stack" + i));
       }
+      awaitConvergence(client);
+      return measure(leader, client);
     } catch (IOException | UncheckedIOException e) {
       List<String> lines = Files.readAllLines(root.resolve("log"));
       throw new LabException(
@@ -111,10 +117,8 @@ public final class ScaleBench implements Callable<Integer> {
               + String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size())),
           e);
     } finally {
-      table.forEach(System.out::println);
       FileTrees.delete(root);
     }
-    return 0;
   }
 
   private static void deploy(BoundedHttpClient client, StackName stack) throws IOException {
@@ -182,7 +186,8 @@ public final class ScaleBench implements Callable<Integer> {
         Locale.ROOT,
         "%5d%10d%8d%14d%12.1f%19.0f%8.0f%8d  %s",
         status.nodes().size(),
-        stacks * SERVICES_PER_STACK,
+        Math.ceilDiv(status.nodes().size() * SERVICES_PER_NODE, SERVICES_PER_STACK)
+            * SERVICES_PER_STACK,
         rss >> 10,
         heap >> 20,
         idlePercent,

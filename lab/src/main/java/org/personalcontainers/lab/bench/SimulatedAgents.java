@@ -1,7 +1,6 @@
 package org.personalcontainers.lab.bench;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,8 +49,6 @@ import org.personalcontainers.core.status.UsageCounters;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.lab.real.Await;
-import org.personalcontainers.lab.real.Parallel;
 import org.personalcontainers.lab.sim.world.EffectListener;
 import org.personalcontainers.lab.sim.world.Machine;
 import org.personalcontainers.lab.sim.world.SequentialStatusCollector;
@@ -59,7 +56,6 @@ import org.personalcontainers.lab.sim.world.World;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentInfo;
 import org.personalcontainers.transport.agent.AgentRoute;
-import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
@@ -70,17 +66,10 @@ import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.TlsIdentity;
 import org.personalcontainers.transport.join.AdmissionDelivery;
 import org.personalcontainers.transport.join.BootstrapReservationResult;
-import org.personalcontainers.transport.join.ForwardedJoin;
 import org.personalcontainers.transport.join.JoinAdmission;
 import org.personalcontainers.transport.join.JoinCandidate;
-import org.personalcontainers.transport.join.JoinDecision;
-import org.personalcontainers.transport.join.JoinHello;
-import org.personalcontainers.transport.join.JoinPoll;
-import org.personalcontainers.transport.join.JoinSide;
-import org.personalcontainers.transport.join.JoinTranscript;
 import org.personalcontainers.transport.join.JoiningNode;
 import org.personalcontainers.transport.join.NodePublicKey;
-import org.personalcontainers.transport.join.Nonce;
 import org.personalcontainers.transport.join.PreBootstrapState;
 
 /**
@@ -108,27 +97,12 @@ final class SimulatedAgents implements AutoCloseable {
         17671);
   }
 
-  /**
-   * Admits several nodes at once, because the leader observes all nodes between two batches of
-   * changes.
-   */
-  void growTo(int size, Path socket) {
-    while (agents.size() < size) {
-      Parallel.forEach(
-          IntStream.range(agents.size(), size).limit(10).boxed().toList(),
-          _ -> {
-            try (BoundedHttpClient manager = BoundedHttpClient.unix(socket)) {
-              join(manager);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+  /** Starts the agents, and the socket of the leader's agent. Returns their cluster.yml. */
+  String prepareBootstrap(Path socket, int size) throws IOException {
+    List<JoinCandidate> all = new ArrayList<>();
+    while (all.size() < size) {
+      all.add(add().candidate());
     }
-  }
-
-  /** Starts three agents, and the socket of the leader's agent. Returns their cluster.yml. */
-  String prepareBootstrap(Path socket) throws IOException {
-    List<JoinCandidate> all = List.of(add().candidate(), add().candidate(), add().candidate());
     RequestHandler handler =
         router(
             AgentRoute.of(
@@ -139,14 +113,14 @@ final class SimulatedAgents implements AutoCloseable {
                         Optional.of(key.reveal()),
                         all.getFirst(),
                         Optional.empty(),
-                        all.subList(1, 3),
+                        all.subList(1, size),
                         List.of())),
             AgentRoute.of(AgentEndpoints.CLAIM, _ -> new BootstrapReservationResult.AllGranted()),
             AgentRoute.of(
                 AgentEndpoints.ADMIT,
                 (_, addressed) -> {
                   agents.stream()
-                      .filter(it -> it.candidate().key().fingerprint().equals(addressed.to()))
+                      .filter(it -> it.identity.fingerprint().equals(addressed.to()))
                       .forEach(it -> it.admit(addressed.admission()));
                   return new AdmissionDelivery.Joined();
                 }));
@@ -160,39 +134,6 @@ final class SimulatedAgents implements AutoCloseable {
         + all.stream()
             .map(it -> "  %s: {address: %s}\n".formatted(it.node().name(), it.node().address()))
             .collect(Collectors.joining());
-  }
-
-  /** Starts an agent, and sends its join request as the leader's agent would forward it. */
-  private void join(BoundedHttpClient manager) throws IOException {
-    SimulatedAgent agent = add();
-    JoinCandidate candidate = agent.candidate();
-    JoinHello hello = new JoinHello(CLUSTER, key.id(), candidate.node(), Nonce.generate(random));
-    JoinTranscript transcript =
-        new JoinTranscript(
-            CLUSTER,
-            "00",
-            candidate.key(),
-            agents.getFirst().candidate().key(),
-            hello.nonce(),
-            Nonce.generate(random),
-            candidate.node());
-    JoinPoll poll =
-        new JoinPoll(
-            hello, transcript.proof(key, JoinSide.CLIENT), Optional.empty(), Optional.empty());
-    for (int attempt = 1; ; attempt++) {
-      JoinDecision decision =
-          manager.send(
-              AgentEndpoints.FORWARD_JOIN_POLL.call(new ForwardedJoin(poll, transcript)),
-              ScaleBench.TIMEOUT);
-      if (decision instanceof JoinDecision.Admitted(JoinAdmission admission)) {
-        agent.admit(admission);
-        return;
-      }
-      if (attempt == 60) {
-        throw new IOException(candidate.node().name() + " cannot join: " + decision);
-      }
-      Await.elapse(Duration.ofSeconds(2));
-    }
   }
 
   private synchronized SimulatedAgent add() throws IOException {
