@@ -32,7 +32,6 @@ import org.personalcontainers.manager.control.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.state.ClusterAccess;
-import org.personalcontainers.manager.monitoring.alerts.AlertService;
 import org.personalcontainers.manager.monitoring.doctor.ClusterDoctor;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
@@ -140,7 +139,6 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(OperationEndpoints.healing(context));
     routes.addAll(new SecretEndpoints(context).all());
-    routes.addAll(new AlertEndpoints(new AlertService(context)).all());
     routes.addAll(new RegistryEndpoints(new RegistryLogins(context)).all());
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
     var service = new UserService(users, passwords);
