@@ -1,17 +1,25 @@
 package org.personalcontainers.lab.contract;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.lab.real.RealLab;
+import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 
 /** Runs the block device contract against loop devices, GlusterFS and nftables. */
@@ -79,5 +87,50 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
   @Override
   void flushFence(NodePorts node) {
     nodes.shell(node, "nft delete table inet personal_containers_fence");
+  }
+
+  /**
+   * One brick fences an idle holder, so no write fails there. The holder then writes to the other
+   * two until the second fence, and the volume moves to the node with the outdated brick.
+   */
+  @Test
+  void keepsWritesAcknowledgedBetweenTwoFences() {
+    List<NodePorts> all = store();
+    NodePorts holder = all.get(0);
+    NodePorts current = all.get(1);
+    NodePorts outdated = all.get(2);
+    assertDone(() -> blocks(holder).attach(VOLUME, 1, Optional.of(SIZE)));
+    nodes.shell(holder, "sync -f " + VOLUME.dataDirectory());
+    String idle =
+        "getfattr -n trusted.afr.dirty -e hex /gluster/volumes/blocks/brick.1/*.img | grep '=0x0*$'";
+    eventually(() -> lab.node(outdated.name()).run("sh", "-c", idle).ok());
+    BrickFence fence =
+        new BrickFence(
+            2,
+            new TreeSet<>(List.of(holder.name())),
+            new TreeSet<>(List.of(current.address(), outdated.address())));
+    assertDone(() -> blocks(outdated).fence(fence));
+
+    RealNode writer = lab.node(holder.name());
+    String file = VOLUME.dataDirectory() + "/lines";
+    writer.shell(": > /run/acknowledged");
+    writer.output(
+        "systemd-run",
+        "--unit=writer",
+        "sh",
+        "-c",
+        "while echo >> %1$s && sync %1$s; do echo >> /run/acknowledged; done".formatted(file));
+    eventually(() -> lines(holder, "/run/acknowledged") >= 20);
+    assertDone(() -> blocks(current).fence(fence));
+    eventually(() -> !writer.run("systemctl", "is-active", "writer").ok());
+
+    assertDone(() -> blocks(outdated).attach(VOLUME, 3, Optional.empty()));
+    int acknowledged = lines(holder, "/run/acknowledged");
+    int stored = lines(outdated, file);
+    assertTrue(stored >= acknowledged, stored + " of " + acknowledged + " lines are stored");
+  }
+
+  private int lines(NodePorts node, String file) {
+    return Integer.parseInt(lab.node(node.name()).shell("cat " + file + " 2> /dev/null | wc -l"));
   }
 }

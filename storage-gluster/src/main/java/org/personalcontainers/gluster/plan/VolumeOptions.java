@@ -27,6 +27,12 @@ public final class VolumeOptions {
   /** Bricks also close the connections of a name that is removed from this option. */
   private static final String SSL_ALLOW = "auth.ssl-allow";
 
+  /**
+   * With an eager lock, a busy client acknowledges syncs before it records that a brick has missed
+   * them. If that client fails, the next one can read the outdated copy. See ADR 71.
+   */
+  private static final String EAGER_LOCK = "cluster.eager-lock";
+
   /** The operator may have set names or patterns, which only Gluster can evaluate. */
   private static final Pattern PLAIN_ADDRESSES = Pattern.compile("[0-9.,]+");
 
@@ -51,7 +57,7 @@ public final class VolumeOptions {
    */
   public static final Map<String, String> BLOCK_STORE =
       Map.ofEntries(
-          Map.entry("cluster.eager-lock", "enable"),
+          Map.entry(EAGER_LOCK, "off"),
           Map.entry("network.remote-dio", "disable"),
           Map.entry("performance.io-cache", "off"),
           Map.entry("performance.iot-cleanup-disconnected-reqs", "on"),
@@ -67,8 +73,11 @@ public final class VolumeOptions {
 
   private VolumeOptions() {}
 
-  static SortedMap<String, String> of(PlanningInput input) {
+  static SortedMap<String, String> of(PlanningInput input, VolumeName volume) {
     TreeMap<String, String> options = new TreeMap<>();
+    if (volume.equals(BlockVolumeName.STORE)) {
+      options.put(EAGER_LOCK, "off");
+    }
     if (input.areMembersKnown()) {
       options.put(AUTH_ALLOW, addresses(input));
     }
@@ -107,8 +116,9 @@ public final class VolumeOptions {
    * unknown.
    */
   static SortedMap<String, String> forNewVolume(PlanningInput input, VolumeName volume) {
-    TreeMap<String, String> options = new TreeMap<>(of(input));
+    TreeMap<String, String> options = new TreeMap<>(of(input, volume));
     options.putAll(volume.equals(BlockVolumeName.STORE) ? BLOCK_STORE : CACHES);
+    options.put(EAGER_LOCK, "off");
     // At INFO, each heal query adds a dozen lines to every brick's log, which wears out SD cards.
     options.put("diagnostics.brick-log-level", "WARNING");
     options.put(AUTH_ALLOW, addresses(input));

@@ -179,7 +179,8 @@ record VolumeRepairPlanner(
 
   private SortedMap<String, String> missingOptions(GlusterVolume actual) {
     TreeMap<String, String> missing = new TreeMap<>();
-    for (Map.Entry<String, String> option : VolumeOptions.of(context.input()).entrySet()) {
+    for (Map.Entry<String, String> option :
+        VolumeOptions.of(context.input(), context.spec().name()).entrySet()) {
       if (!option.getValue().equals(actual.options().get(option.getKey()))) {
         missing.put(option.getKey(), option.getValue());
       }
