@@ -21,8 +21,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.health.Finding;
-import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.Severity;
@@ -339,20 +337,9 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
           () ->
               report.failingProbes().isEmpty()
                   && status(context.nodes().getFirst())
-                      .filter(it -> hasRecovered(it.health()) && it.runningOperations().isEmpty())
+                      .filter(it -> it.health().health() == HealthState.HEALTHY)
+                      .filter(it -> it.runningOperations().isEmpty())
                       .isPresent());
-    }
-
-    /** The warning about an I/O error stays for an hour after the volume works again. */
-    private static boolean hasRecovered(HealthReport health) {
-      List<FindingCode> problems =
-          health.findings().stream()
-              .filter(it -> it.severity() != Severity.INFO)
-              .map(Finding::code)
-              .distinct()
-              .toList();
-      return health.health() == HealthState.HEALTHY
-          || problems.equals(List.of(FindingCode.BLOCK_VOLUME_IO_ERROR));
     }
 
     private void measureResources() {

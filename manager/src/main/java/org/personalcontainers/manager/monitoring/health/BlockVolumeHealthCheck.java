@@ -50,12 +50,13 @@ final class BlockVolumeHealthCheck implements HealthCheck {
                     findings);
               }
             });
+        // Only advice: a volume that still does not work is reported as detached.
     input
         .problems()
         .ioErrors()
         .forEach(
             (volume, node) ->
-                findings.warning(
+                findings.info(
                     FindingCode.BLOCK_VOLUME_IO_ERROR,
                     subject(volume),
                     "Volume \"%s\" failed on %s within the last hour, so it is mounted again and its services restart."

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.step.BlockStep;
@@ -73,6 +74,7 @@ class BlockVolumeHealthCheckTest {
   void reportsRecentIoError() {
     fixture.cluster().ioErrors.put(VOLUME, HOLDER);
     assertWording(only(FindingCode.BLOCK_VOLUME_IO_ERROR));
+    assertEquals(Severity.INFO, findings().getFirst().severity());
   }
 
   @Test
