@@ -198,7 +198,17 @@ class BlockVolumesOnNodesTest {
     holder.output("mount", "-o", "remount,abort", POSTGRES.mountPoint().value());
 
     assertEquals(writer.address(), databases.awaitRestart(writer).address());
-    awaitFinding(FindingCode.BLOCK_VOLUME_IO_ERROR, POSTGRES);
+    await(
+        "a healthy status that mentions the I/O error",
+        () -> {
+          HealthProbe probe = HealthProbe.run(holder);
+          return probe.isHealthy()
+              && probe.report().orElseThrow().findings().stream()
+                  .anyMatch(
+                      it ->
+                          it.code() == FindingCode.BLOCK_VOLUME_IO_ERROR
+                              && it.concerns(subject(POSTGRES)));
+        });
     databases.verify();
   }
 

@@ -50,7 +50,7 @@ final class BlockVolumeHealthCheck implements HealthCheck {
                     findings);
               }
             });
-        // Only advice: a volume that still does not work is reported as detached.
+    // Only advice: a volume that still does not work is reported as detached.
     input
         .problems()
         .ioErrors()
