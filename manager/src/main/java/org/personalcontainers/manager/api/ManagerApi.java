@@ -40,7 +40,6 @@ import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.workload.exec.ExecRelay;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
-import org.personalcontainers.manager.workload.registry.RegistryLogins;
 import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -139,7 +138,7 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(OperationEndpoints.healing(context));
     routes.addAll(new SecretEndpoints(context).all());
-    routes.addAll(new RegistryEndpoints(new RegistryLogins(context)).all());
+
     routes.addAll(new JoinKeyEndpoints(context, dependencies.joinKeys()).all());
     var service = new UserService(users, passwords);
     routes.addAll(
