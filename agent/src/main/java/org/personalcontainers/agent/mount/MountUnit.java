@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.system.SystemdClient;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NodeName;
@@ -20,6 +21,16 @@ import org.personalcontainers.core.status.MountStatus;
 public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> servers) {
   static final String HEADER =
       "# Written by the Personal Containers agent; changes are overwritten.\n";
+
+  /**
+   * A crashed Docker leaves its mounts of block volumes behind, and they prevent every detach.
+   * Removing them is safe only while Docker is stopped and cannot start a container.
+   */
+  private static final String REMOVE_STALE_MOUNTS =
+      """
+      [Service]
+      ExecStartPre=-/bin/sh -c 'findmnt -lno TARGET | grep "[.]block/_data$$" | xargs -I{} umount -cl {}'
+      """;
 
   private static final String WHERE = "Where=";
   private static final String WHAT = "What=";
@@ -233,7 +244,9 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
    * exits in a minute. WantsMountsFor would need systemd 256, which Ubuntu 24.04 does not have.
    */
   String dockerDropInText() {
-    return HEADER + "[Unit]\nStartLimitIntervalSec=0\nWants=%1$s\nAfter=%1$s\n".formatted(name());
+    return HEADER
+        + "[Unit]\nStartLimitIntervalSec=0\nWants=%1$s\nAfter=%1$s\n".formatted(name())
+        + (mountPoint.equals(BlockVolumeName.STORE_MOUNT) ? REMOVE_STALE_MOUNTS : "");
   }
 
   private static String unitValue(HostPath path) {

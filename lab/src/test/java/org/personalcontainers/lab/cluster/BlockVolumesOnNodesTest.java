@@ -244,11 +244,30 @@ class BlockVolumesOnNodesTest {
     }
   }
 
+  @Test
+  @Order(10)
+  void detachesAfterDockerIsKilled() {
+    holder.output("pkill", "-KILL", "-x", "dockerd");
+    databases.awaitRestart(writer);
+    ClusterHealthCheck.await(lab, TIMEOUT);
+
+    // If Docker restarted quickly, the volume has not moved yet.
+    LabStack.pcctl(lab, "node drain " + holder + " --yes");
+    try {
+      await(
+          "the volumes to be detached",
+          () -> holder.output("ls", "/run/personal-containers/blocks").isEmpty());
+    } finally {
+      LabStack.pcctl(lab, "node activate " + holder + " --yes");
+    }
+    databases.verify();
+  }
+
   /**
    * The holder loses only the managers and the swarm, so it stays fenced and can try the bricks.
    */
   @Test
-  @Order(10)
+  @Order(11)
   void fenceHoldsForAllAddressesAcrossRestartsWithoutFirewall() {
     String second = holder.address().replaceFirst("[0-9]+$", "250");
     setFirewall(false);
