@@ -45,7 +45,7 @@ public record ClusterPort(Protocol protocol, int number) implements Comparable<C
     return number == 7672 || number == 7673;
   }
 
-  private boolean isBrick() {
+  public boolean isBrick() {
     return number >= FIRST_BRICK && number <= LAST_BRICK;
   }
 

@@ -141,7 +141,10 @@ final class NetworkHealthCheck implements HealthCheck {
             port.protocol() == ClusterPort.Protocol.TCP
                 ? agentWorks || !port.equals(ClusterPort.AGENT)
                 : agentWorks && target != null && target.answersUdpProbes();
-        if (conclusive && !isJoining(input, link)) {
+        boolean fenced =
+            port.isBrick()
+                && input.cluster().ledger().blocks().fenced().stream().anyMatch(link::involves);
+        if (conclusive && !fenced && !isJoining(input, link)) {
           blocked.computeIfAbsent(port, _ -> new ArrayList<>()).add(link);
         }
       }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.ClusterPort;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NetworkHealth.Peer;
@@ -21,6 +22,7 @@ import org.personalcontainers.core.health.NetworkHealth.Reachability;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.manager.control.state.BlockVolumeFixture;
 
 class NetworkHealthCheckTest {
   private final HealthInputs inputs =
@@ -36,6 +38,23 @@ class NetworkHealthCheckTest {
 
     assertWording(onlyFinding("PORT_BLOCKED node/pi2").message());
     assertWording(inputs.findings().getFirst().remedy());
+  }
+
+  @Test
+  void ignoresOnlyTheBrickPortsOfAFencedNode() {
+    BlockVolumeFixture fixture = new BlockVolumeFixture();
+    fixture.record(BlockVolumeFixture.HOLDER, PI3);
+    ClusterPort brick = ClusterPort.tcp(24050);
+    HealthInput input =
+        HealthInputs.of(fixture.cluster())
+            .network(PI1, peers(reaches(PI2, brick), reaches(PI3, ClusterPort.tcp(24051))))
+            .build();
+    FindingCollector findings = new FindingCollector(input.now());
+
+    new NetworkHealthCheck().check(input, findings);
+
+    assertEquals(
+        List.of(EventSubject.node(PI2)), findings.all().stream().map(Finding::subject).toList());
   }
 
   @Test
