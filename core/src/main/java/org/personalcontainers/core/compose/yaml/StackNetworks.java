@@ -1,12 +1,15 @@
 package org.personalcontainers.core.compose.yaml;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ResourceName;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -15,7 +18,7 @@ import org.personalcontainers.core.spec.tree.YamlNode;
  * Finds the networks that swarm creates for a stack: those that its services use and that are not
  * external.
  */
-final class StackNetworks {
+public final class StackNetworks {
   private StackNetworks() {}
 
   /** Returns the definition of each network by its swarm name. */
@@ -72,5 +75,36 @@ final class StackNetworks {
     return YamlTreeEdits.child(file.document(), "networks")
         .flatMap(networks -> YamlTreeEdits.child(networks, key.value()))
         .orElseGet(() -> YamlTreeEdits.empty(file.document().position()));
+  }
+
+  /**
+   * Resolves the values {@code off} and {@code if-supported} of the option {@code encrypted}.
+   * Docker encrypts a network if the option has any value.
+   *
+   * @param withoutIpsec the nodes whose kernel cannot encrypt
+   * @param warnings receives the networks that are not encrypted because of those nodes
+   */
+  public static ComposeFile resolveEncryption(
+      ComposeFile file, List<NodeName> withoutIpsec, Consumer<String> warnings) {
+    YamlNode.Mapping document = file.document();
+    for (ResourceName key : used(file)) {
+      YamlNode.Mapping network = network(file, key);
+      String value =
+          ComposeLabels.of(new ComposeNode(KeyPath.ROOT, network).child("driver_opts"))
+              .get("encrypted");
+      boolean isUnsupported = "if-supported".equals(value) && !withoutIpsec.isEmpty();
+      if (isUnsupported) {
+        warnings.accept(
+            "network %s is not encrypted, because the kernel of %s lacks IPsec"
+                .formatted(key, withoutIpsec.getFirst()));
+      }
+      if (isUnsupported || "off".equals(value)) {
+        YamlNode.Mapping plain = YamlTreeEdits.withoutSetting(network, "driver_opts", "encrypted");
+        document =
+            YamlTreeEdits.update(
+                document, "networks", all -> YamlTreeEdits.with(all, key.value(), plain));
+      }
+    }
+    return file.with(document, file.services());
   }
 }

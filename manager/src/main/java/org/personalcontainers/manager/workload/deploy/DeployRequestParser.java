@@ -28,10 +28,10 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.IpvsFallback;
-import org.personalcontainers.core.compose.yaml.NetworkEncryption;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
+import org.personalcontainers.core.compose.yaml.StackNetworks;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -128,7 +128,7 @@ public record DeployRequestParser(
         List<String> unencrypted = new ArrayList<>();
         List<NodeName> withoutIpsec = nodesWhere(MachineStatus::ipsec, Optional.of(false));
         IpvsFallback.Result routed =
-            withIpvsFallback(NetworkEncryption.resolve(file, withoutIpsec, unencrypted::add));
+            withIpvsFallback(StackNetworks.resolveEncryption(file, withoutIpsec, unencrypted::add));
         checkReplicas(file, new RenderedServices(routed.file()), spec);
         boolean isOwned = StackOwnership.read(repository.documents()).of(name).isPresent();
         ComposeFile limited =
