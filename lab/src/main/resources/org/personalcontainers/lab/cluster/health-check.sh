@@ -28,11 +28,12 @@ peers=$(timeout 10 gluster --mode=script pool list 2> /dev/null | tail -n +2 | g
 if findmnt -n -t fuse.glusterfs "$mount" > /dev/null && [ "$peers" != 0 ]; then
     volume=$(findmnt -n -o SOURCE "$mount" | sed 's:.*\:/*::')
     systemctl -q is-active glusterd.service || problem "glusterd.service is not running"
-    down=$(timeout 10 gluster --mode=script volume status "$volume" 2> /dev/null | grep -cE '^(Brick|Self-heal).* N  ' || true)
-    bricks=$(timeout 10 gluster --mode=script volume status "$volume" 2> /dev/null | grep -c '^Brick' || true)
+    status=$(timeout 10 gluster --mode=script volume status "$volume" 2>&1)
+    down=$(echo "$status" | grep -cE '^(Brick|Self-heal).* N  ' || true)
+    bricks=$(echo "$status" | grep -c '^Brick' || true)
     expected=$(timeout 10 gluster --mode=script volume info "$volume" 2> /dev/null | grep -cE '^Brick[0-9]+:' || true)
     if [ "$bricks" != "$expected" ] || [ "$expected" = 0 ]; then
-        problem "volume $volume shows $bricks of $expected bricks"
+        problem "volume $volume shows $bricks of $expected bricks: $(echo "$status" | head -n 1)"
     fi
     [ "$down" = 0 ] || problem "volume $volume has $down processes that are down"
     timeout 20 gluster --mode=script volume heal "$volume" info 2> /dev/null | grep -qE '^Number of entries: ([1-9]|-)' && problem "volume $volume has files to heal"

@@ -45,6 +45,9 @@ import org.personalcontainers.lab.real.RealNodes;
 class BlockVolumesOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
+  /** While the databases write, the heal after a fence takes three to five minutes. */
+  private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(8);
+
   /** Longer than the managers and the swarm need to notice a lost node. */
   private static final Duration OUTAGE = Duration.ofSeconds(25);
 
@@ -69,13 +72,13 @@ class BlockVolumesOnNodesTest {
     lab = newLab;
     store = new BlockStoreProbe(lab);
     CatalogueCluster.bootstrap(lab);
-    ClusterHealthCheck.await(lab, TIMEOUT);
+    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
     databases = DatabaseStack.deploy(lab);
   }
 
   @BeforeEach
   void awaitThreeCopies() {
-    ClusterHealthCheck.await(lab, TIMEOUT);
+    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
     store.awaitHealed();
     writer = databases.awaitCommit(Database.POSTGRES);
     holder = databases.node(writer);
@@ -131,7 +134,7 @@ class BlockVolumesOnNodesTest {
     holder.output("systemctl", "stop", AGENT);
     Await.elapse(OUTAGE);
     holder.output("systemctl", "start", AGENT);
-    ClusterHealthCheck.await(lab, TIMEOUT);
+    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
 
     databases.verifyUninterrupted(writers);
     assertFalse(hasEvent(EventType.NODE_FENCED, EventSubject.node(holder.name())));
@@ -185,7 +188,7 @@ class BlockVolumesOnNodesTest {
     List<Writer> moved = databases.awaitCommits();
 
     awaitEvent(EventType.NODE_READMITTED, EventSubject.node(holder.name()));
-    ClusterHealthCheck.await(lab, TIMEOUT);
+    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
 
     assertTrue(lab.nodes().stream().noneMatch(BlockStoreProbe::enforcesFence));
     assertTrue(holder.run("test", "-f", POSTGRES.image().value()).ok());
@@ -218,7 +221,7 @@ class BlockVolumesOnNodesTest {
     holder.output("pkill", "-KILL", "-f", BlockStoreProbe.CLIENT_PROCESS);
 
     databases.awaitRestart(writer);
-    ClusterHealthCheck.await(lab, TIMEOUT);
+    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
     databases.verify();
   }
 
@@ -249,7 +252,7 @@ class BlockVolumesOnNodesTest {
   void detachesAfterDockerIsKilled() {
     holder.output("pkill", "-KILL", "-x", "dockerd");
     databases.awaitRestart(writer);
-    ClusterHealthCheck.await(lab, TIMEOUT);
+    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
 
     // If Docker restarted quickly, the volume has not moved yet.
     LabStack.pcctl(lab, "node drain " + holder + " --yes");
@@ -300,7 +303,7 @@ class BlockVolumesOnNodesTest {
     }
 
     setFirewall(true);
-    ClusterHealthCheck.await(lab, TIMEOUT);
+    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
     assertEquals(postgresNode().name(), onlyMount(POSTGRES).name());
     databases.verify();
   }
