@@ -42,10 +42,14 @@ public record LabStack(RealLab lab, String name) {
 
   /** Runs pcctl and returns its output. Retries during an election, and throws on other errors. */
   public static String pcctl(RealLab lab, String arguments) {
+    return pcctl(lab, TIMEOUT, arguments);
+  }
+
+  public static String pcctl(RealLab lab, Duration timeout, String arguments) {
     RealNode node = runningNodes(lab).getFirst();
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
-      CommandResult result = node.runWithin(TIMEOUT, ("pcctl " + arguments).split(" ", -1));
+      CommandResult result = node.runWithin(timeout, ("pcctl " + arguments).split(" ", -1));
       if (result.ok()) {
         return result.text();
       }

@@ -407,7 +407,7 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
     }
 
     private void pcctl(String arguments) {
-      context.log("  pcctl " + arguments + "\n" + LabStack.pcctl(lab, arguments));
+      context.log("  pcctl " + arguments + "\n" + LabStack.pcctl(lab, TIMEOUT, arguments));
     }
   }
 }
