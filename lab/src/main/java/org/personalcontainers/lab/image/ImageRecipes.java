@@ -237,6 +237,7 @@ final class ImageRecipes {
         Stream.of(
                 home + "bin/postgres",
                 home + "bin/initdb",
+                home + "bin/pg_ctl",
                 home + "lib/plpgsql.so",
                 home + "lib/amcheck.so",
                 home + "lib/hstore.so",

@@ -1,18 +1,30 @@
 #!/bin/sh
-# As in the upstream image, the first start creates the database. Only clients in other containers
-# need the password.
+# Behaves like the upstream image: it finds the programs on the PATH and passes on its arguments.
+# The first start creates the database with a temporary server that does not listen on TCP. Only
+# clients in other containers need the password.
 set -e
+case $1 in -*) set -- postgres "$@" ;; esac
 [ "$1" = postgres ] || exec "$@"
-bin=/usr/lib/postgresql/17/bin
-data=/var/lib/postgresql/data
-mkdir -p "$data" /var/run/postgresql
-chown postgres "$data" /var/run/postgresql
-chmod 700 "$data"
-if [ ! -s "$data/PG_VERSION" ]; then
-  su postgres -c "$bin/initdb --auth=trust --locale=C --pgdata=$data \
-    --username=${POSTGRES_USER:-postgres} ${POSTGRES_PASSWORD_FILE:+--pwfile=$POSTGRES_PASSWORD_FILE}"
-  [ "${POSTGRES_DB:-postgres}" = postgres ] ||
-    echo "CREATE DATABASE \"$POSTGRES_DB\"" | su postgres -c "$bin/postgres --single -D $data postgres"
-  echo "host all all all scram-sha-256" >> "$data/pg_hba.conf"
+export PGDATA="${PGDATA:-/var/lib/postgresql/data}"
+if [ "$(id -u)" = 0 ]; then
+  mkdir -p "$PGDATA" /var/run/postgresql
+  chown postgres "$PGDATA" /var/run/postgresql
+  chmod 700 "$PGDATA"
+  exec su -p -s /bin/sh postgres -c 'exec /entrypoint.sh "$@"' -- sh "$@"
 fi
-exec su postgres -c "exec $bin/postgres -D $data -h '*'"
+export PATH="/usr/local/sbin:$PATH:/usr/lib/postgresql/17/bin"
+if [ ! -s "$PGDATA/PG_VERSION" ]; then
+  export PGUSER="${POSTGRES_USER:-postgres}"
+  # shellcheck disable=SC2086
+  initdb --auth=trust --locale=C --username="$PGUSER" \
+    ${POSTGRES_PASSWORD_FILE:+--pwfile=$POSTGRES_PASSWORD_FILE} $POSTGRES_INITDB_ARGS
+  echo "listen_addresses = '*'" >> "$PGDATA/postgresql.conf"
+  echo "host all all all scram-sha-256" >> "$PGDATA/pg_hba.conf"
+  pg_ctl --wait --timeout=600 --options="-c listen_addresses=" start
+  [ "${POSTGRES_DB:-postgres}" = postgres ] || psql --dbname=postgres -c "CREATE DATABASE \"$POSTGRES_DB\""
+  for script in /docker-entrypoint-initdb.d/*.sql; do
+    [ ! -f "$script" ] || psql --dbname="${POSTGRES_DB:-postgres}" --set=ON_ERROR_STOP=1 --file="$script"
+  done
+  pg_ctl --wait --timeout=600 --mode=fast stop
+fi
+exec "$@"
