@@ -99,7 +99,10 @@ public final class RetryingStepTracker {
 
   public void onResult(NodeStep step, StepResult result) {
     mergeJoinAttempts(step);
-    if (result instanceof StepResult.Retry retry) {
+    // A step that is planned again and again, and is always stale, makes no progress either.
+    StepResult outcome =
+        result instanceof StepResult.Stale(String reason) ? new StepResult.Retry(reason) : result;
+    if (outcome instanceof StepResult.Retry retry) {
       streaks.merge(
           step,
           new RetryStreak(now, retry),

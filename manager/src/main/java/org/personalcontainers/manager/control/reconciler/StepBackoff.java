@@ -115,8 +115,10 @@ final class StepBackoff {
     }
     skipped = Set.of();
     completed.keySet().retainAll(plan.steps());
-    retries.keySet().retainAll(plan.steps());
-    backoffs.keySet().retainAll(plan.steps());
+    // A pass that sees an attempt running must not forget the earlier failures.
+    Set<Step> unfinished = plan.unfinishedSteps();
+    retries.keySet().retainAll(unfinished);
+    backoffs.keySet().retainAll(unfinished);
     if (pendingHeals < minPendingHeals) {
       completed.keySet().removeIf(StorageStep.HealVolume.class::isInstance);
       backoffs.keySet().removeIf(StorageStep.HealVolume.class::isInstance);
@@ -195,9 +197,11 @@ final class StepBackoff {
    * upgraded.
    */
   void handleResult(Step step, StepResult result, ReconcileTiming timing) {
-    boolean retry = result instanceof StepResult.Retry;
+    boolean retry = result instanceof StepResult.Retry || result instanceof StepResult.Stale;
     int count = retry ? retries.merge(step, 1, Integer::sum) : 0;
-    boolean costly = retry && (step instanceof SwarmStep.DeployStack || count > MAX_FAST_RETRIES);
+    boolean costly =
+        count > MAX_FAST_RETRIES
+            || (step instanceof SwarmStep.DeployStack && result instanceof StepResult.Retry);
     if (!retry) {
       retries.remove(step);
     }

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.monitoring.health;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -134,13 +135,25 @@ final class BlockVolumeHealthCheck implements HealthCheck {
   }
 
   private static Optional<StepResult.Blocked> blocked(HealthInput input, BlockVolumeName volume) {
-    return input.problems().stuck().entrySet().stream()
+    Map<NodeStep, StepResult.Blocked> failing = new LinkedHashMap<>(input.problems().stuck());
+    input
+        .problems()
+        .delayed()
+        .forEach(
+            (step, retry) ->
+                failing.putIfAbsent(
+                    step,
+                    new StepResult.Blocked(
+                        String.join(" ", retry.problem().lines().toList()),
+                        "the cluster keeps trying. For details, run on %s: journalctl -u personal-containers-agent"
+                            .formatted(step.node()))));
+    return failing.entrySet().stream()
         .filter(entry -> volumeOf(entry.getKey()).equals(Optional.of(volume)))
         .map(Map.Entry::getValue)
         .findFirst();
   }
 
-  /** Returns the volume if this check reports the step when it is stuck. */
+  /** Returns the volume if this check reports the step when it keeps failing. */
   static Optional<BlockVolumeName> volumeOf(NodeStep step) {
     return switch (step) {
       case BlockStep.AttachVolume attach -> Optional.of(attach.volume());

@@ -19,7 +19,9 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.control.preview.PlanView;
@@ -52,8 +54,19 @@ final class ReconciliationHealthCheck implements HealthCheck {
     }
     Map<FindingKey, List<PlanResponse.Wait>> groups = new LinkedHashMap<>();
     List<PlanResponse.Wait> blocked = blocked(input, findings);
+    List<PlanResponse.Wait> local =
+        input.problems().delayed().entrySet().stream()
+            .filter(entry -> entry.getKey() instanceof HostStep)
+            .map(entry -> retrying(entry.getKey(), entry.getValue()))
+            .toList();
     Stream.concat(blocked.stream(), unknownFacts(input, blocked))
-        .filter(wait -> !isProgress(wait, input.status()) && !isExplained(wait, findings))
+        .filter(wait -> !isProgress(wait, input.status()))
+        // The outage of another node does not explain a step that needs only its own.
+        .filter(
+            wait ->
+                local.contains(wait)
+                    ? !isNodeExplained(wait, findings)
+                    : !isExplained(wait, findings))
         .forEach(
             wait ->
                 groups
@@ -86,17 +99,17 @@ final class ReconciliationHealthCheck implements HealthCheck {
                         PlanResponse.Kind.MANUAL_ACTION,
                         result.problem(),
                         Optional.of(result.remedy()))));
-    for (var entry : input.problems().delayed().entrySet()) {
-      var step = entry.getKey();
-      var result = entry.getValue();
-      steps.add(failing(step, PlanResponse.Kind.NODE, result.problem(), Optional.empty()));
-    }
+    input.problems().delayed().forEach((step, result) -> steps.add(retrying(step, result)));
     return Stream.concat(
             input.plan().waiting().stream()
                 .filter(item -> !OperationHealthCheck.explains(item, findings))
                 .map(PlanView::wait),
             steps.stream().sorted(Comparator.comparing(PlanResponse.Wait::message)))
         .toList();
+  }
+
+  private static PlanResponse.Wait retrying(NodeStep step, StepResult.Retry result) {
+    return failing(step, PlanResponse.Kind.NODE, result.problem(), Optional.empty());
   }
 
   private static PlanResponse.Wait failing(

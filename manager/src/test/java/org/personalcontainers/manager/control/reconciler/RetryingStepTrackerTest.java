@@ -84,6 +84,15 @@ class RetryingStepTrackerTest {
   }
 
   @Test
+  void reportsStepThatIsAlwaysStale() {
+    pass(STEP);
+    delays.onResult(STEP, new StepResult.Stale("not mounted"));
+    now += 60_000;
+    pass(STEP);
+    assertEquals(Map.of(STEP, new StepResult.Retry("not mounted")), delays.all());
+  }
+
+  @Test
   void successResetsDelay() {
     pass(STEP);
     delays.onResult(STEP, STILL_STARTING);

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.Plan;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.VolumeId;
@@ -133,6 +136,29 @@ class StepBackoffTest {
     assertEquals(2_000, deferralAfter(retry));
     assertEquals(0, deferralAfter(new StepResult.Done()));
     assertEquals(0, deferralAfter(retry));
+  }
+
+  @Test
+  void keepsCountingFailuresWhenPassSeesTheStepRunning() {
+    var running =
+        new DeferredChange(
+            PlanSubject.Kind.NODE.named("pi1"),
+            Optional.empty(),
+            new DeferredChange.Reason.Busy(STEP));
+    long deferral = 0;
+    for (int attempt = 0; attempt < 20; attempt++) {
+      backoff.onPlanned(new Plan(List.of(), List.of(running)), 3);
+      deferral = deferralAfter(new StepResult.Retry("resize2fs failed"));
+    }
+    assertEquals(ReconcileTiming.DEFAULT.maxStuckBackoff(), deferral);
+  }
+
+  @Test
+  void backsOffStepThatIsAlwaysStale() {
+    for (int attempt = 0; attempt < 10; attempt++) {
+      assertEquals(0, deferralAfter(new StepResult.Stale("not mounted")));
+    }
+    assertEquals(1_000, deferralAfter(new StepResult.Stale("not mounted")));
   }
 
   @Test

@@ -45,6 +45,19 @@ class BlockVolumeHealthCheckTest {
   }
 
   @Test
+  void reportsGrowthThatKeepsFailingWithItsError() {
+    fixture.report(HOLDER, BlockStatus.State.MOUNTED, LIMIT_BYTES / 2, 100);
+    fixture
+        .cluster()
+        .markDelayed(
+            new BlockStep.GrowVolume(HOLDER, VOLUME, 1, LIMIT_BYTES),
+            new StepResult.Retry("resize2fs failed"));
+
+    assertWording(only(FindingCode.BLOCK_VOLUME_FILLING));
+    assertEquals(Severity.CRITICAL, findings().getFirst().severity());
+  }
+
+  @Test
   void reportsDamagedFileSystemOnce() {
     fixture.report(HOLDER, BlockStatus.NONE);
     fixture
