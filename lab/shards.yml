@@ -33,6 +33,7 @@ stacks:
   - StackFilesOnOneNodeTest
   - StackOperationsOnNodesTest
   - StacksOnNodesTest
+  - StartOrderOnNodesTest
 
 apps:
   - ComposeNetworkingOnNodesTest
@@ -43,6 +44,7 @@ apps:
   - ThreePisTest
 
 tutorial:
+  - DemoTest
   - NodesGuideTest
   - TutorialTest
 

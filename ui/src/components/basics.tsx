@@ -22,7 +22,7 @@ const STATES: Record<Exclude<Tone, "neutral">, string> = {
   warning:
     "degraded skipped missed warning modified rolled-back drain pause slow disruptive read-only emptied",
   bad: "critical error unreachable failed rejected offline unavailable split-brain dead disconnected not-mounted destructive remove",
-  info: "starting pending preparing removing reconciling update info",
+  info: "starting waiting pending preparing removing reconciling update info",
 };
 
 /** Returns the color of a state. States have the same meaning across the API. */

@@ -1,6 +1,11 @@
 services:
   web:
     image: "registry.example.org/web:1"
+    depends_on:
+      db:
+        condition: service_healthy
+      migrate:
+        condition: service_completed_successfully
     ports:
       - "8080:80"
       - target: 443
@@ -20,20 +25,22 @@ services:
         reservations:
           memory: "64m"
       restart_policy:
-        delay: "0s"
+        delay: "3s"
       update_config:
         failure_action: rollback
         order: start-first
       labels:
-        org.personalcontainers.content: "1dad63ce0693be75887e2e7080024c7545abc8a2068ed33e9b60c1c6139fb7d6"
+        org.personalcontainers.content: "0ffc198311feb44c15c025f08cb8fe1e8a7c0a754dcd79d9676155a60d4e0f0d"
   migrate:
     image: "registry.example.org/web:1"
+    depends_on:
+      - db
     deploy:
       mode: replicated-job
       restart_policy:
-        delay: "0s"
+        delay: "3s"
       labels:
-        org.personalcontainers.content: ba95ef56a58d889ee617a6652016e6642f17206dda3e8d4523ce349d43abe385
+        org.personalcontainers.content: "78741612d5f22349967ea7d5e682a4174097fb7ce36fd3d8bdf9818587c92e41"
   db:
     image: example/db
     networks:

@@ -2,6 +2,9 @@ services:
   web:
     image: "ghost:5.120"
     restart: unless-stopped
+    depends_on:
+      db:
+        condition: service_healthy
     environment:
       url: https://blog.example.org
       database__connection__password: "pa$$ss"
@@ -56,7 +59,7 @@ services:
       labels:
         traefik.enable: "true"
         traefik.http.routers.web.rule: "Host(`blog.example.org`)"
-        org.personalcontainers.content: a6ca6539d620f428b420a76e987eabbccff7adbe8fa8af32cce15da2706d1a9d
+        org.personalcontainers.content: a29cf4a378b389449650bea62574a13a47265f030d14fef61482791bc8786495
       placement:
         constraints:
           - "node.labels.media == true"
@@ -65,7 +68,7 @@ services:
         max_failure_ratio: 0.5
         failure_action: rollback
       restart_policy:
-        delay: "0s"
+        delay: "3s"
   db:
     image: "mariadb:11"
     command: "--innodb-buffer-pool-size=64M"
@@ -84,13 +87,26 @@ services:
       options:
         max-size: "10m"
         max-file: "3"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - "-c"
+        - "# Added by Personal Containers. Arguments: ENGINE SECONDS [COMMAND...], the service's own check.\nengine=$$1 limit=$$2 state=/dev/shm/.personal-containers\nshift 2\n\n# The temporary server that creates a database has no address for other containers, and is not\n# process 1. MariaDB, MySQL and MongoDB listen only after their recovery.\ngrep -hsE ' 0+:0000 0A ' /proc/net/tcp /proc/net/tcp6 | grep -qvE '(00007F|01000000):[0-9A-F]{4} ' ||\n  { grep -qxE 'postgres|mariadbd|mysqld|mongod' /proc/1/comm && grep -q ' 00010000 ' /proc/net/unix; } ||\n  exit 1\n\nif [ \"$$engine\" = postgresql ] && command -v pg_isready >/dev/null; then\n  port=$$(sed -n 4p \"$${PGDATA:-/var/lib/postgresql/data}/postmaster.pid\" 2>/dev/null)\n  ask() { pg_isready -q -p \"$$port\" -U \"$${POSTGRES_USER:-postgres}\" -d postgres \"$$@\"; result=$$?; }\n  ask -h 127.0.0.1\n  [ $$result != 2 ] || ask\n  # After the crash of a backend, the server recovers in the same container.\n  [ $$result != 1 ] || [ ! -e $$state-ready ] || exit 0\n  [ $$result = 0 ] || exit 1\nfi\n\nif \"$$@\"; then\n  touch $$state-ready\n  exit 0\nfi\n\n# Docker ignores failures until the first success, so a check that never passes is enforced here.\nif [ ! -e $$state-ready ]; then\n  [ -e $$state-failing ] || date +%s > $$state-failing\n  [ $$(($$(date +%s) - $$(cat $$state-failing))) -le \"$$limit\" ] || kill 1\nfi\nexit 1\n"
+        - sh
+        - mariadb
+        - "90"
+      start_period: "8760h"
+      start_interval: "1s"
+      interval: "1h"
     deploy:
+      labels:
+        org.personalcontainers.database: mariadb
+        org.personalcontainers.content: "52dbd09a81fbbfe3c60a77879d4fe78e0dbac4ae5e2ffe30f6773b6a57cf7040"
       restart_policy:
         delay: "0s"
       update_config:
         failure_action: rollback
-      labels:
-        org.personalcontainers.content: "3975273ebab0e45694152f60f50dc716f63b30c224eb634de8c15eb734e46564"
 networks:
   proxy_traefik:
     external: true

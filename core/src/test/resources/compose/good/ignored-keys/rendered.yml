@@ -3,6 +3,8 @@ services:
     image: nginx
     cap_add:
       - NET_ADMIN
+    depends_on:
+      - db
     labels:
       traefik.enable: "true"
     networks:
@@ -23,11 +25,11 @@ services:
           size: 67108864
     deploy:
       restart_policy:
-        delay: "0s"
+        delay: "3s"
       update_config:
         failure_action: rollback
       labels:
-        org.personalcontainers.content: e447597284719c468ce82a4b1d68336a3639a8a82a50146d81feff0fa1e570a6
+        org.personalcontainers.content: e56881621b9c857eab370a92f3b2b1b17807fa28ab94ad416c2b56cf7097fb53
   db:
     image: postgres
     restart: always
@@ -35,13 +37,38 @@ services:
       restart_policy:
         condition: any
         delay: "0s"
+      labels:
+        org.personalcontainers.database: postgresql
+        org.personalcontainers.content: "3043a8c97d97fdbbb75453d92fd22c6d3c490cbf85eae86ad41b02cf5f9108e8"
       update_config:
         failure_action: rollback
         order: start-first
-      labels:
-        org.personalcontainers.content: dfb3672fc386bc6b9b377e12daed02816b52e1451b8ece8cb7250072f218df8b
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - "-c"
+        - "# Added by Personal Containers. Arguments: ENGINE SECONDS [COMMAND...], the service's own check.\nengine=$$1 limit=$$2 state=/dev/shm/.personal-containers\nshift 2\n\n# The temporary server that creates a database has no address for other containers, and is not\n# process 1. MariaDB, MySQL and MongoDB listen only after their recovery.\ngrep -hsE ' 0+:0000 0A ' /proc/net/tcp /proc/net/tcp6 | grep -qvE '(00007F|01000000):[0-9A-F]{4} ' ||\n  { grep -qxE 'postgres|mariadbd|mysqld|mongod' /proc/1/comm && grep -q ' 00010000 ' /proc/net/unix; } ||\n  exit 1\n\nif [ \"$$engine\" = postgresql ] && command -v pg_isready >/dev/null; then\n  port=$$(sed -n 4p \"$${PGDATA:-/var/lib/postgresql/data}/postmaster.pid\" 2>/dev/null)\n  ask() { pg_isready -q -p \"$$port\" -U \"$${POSTGRES_USER:-postgres}\" -d postgres \"$$@\"; result=$$?; }\n  ask -h 127.0.0.1\n  [ $$result != 2 ] || ask\n  # After the crash of a backend, the server recovers in the same container.\n  [ $$result != 1 ] || [ ! -e $$state-ready ] || exit 0\n  [ $$result = 0 ] || exit 1\nfi\n\nif \"$$@\"; then\n  touch $$state-ready\n  exit 0\nfi\n\n# Docker ignores failures until the first success, so a check that never passes is enforced here.\nif [ ! -e $$state-ready ]; then\n  [ -e $$state-failing ] || date +%s > $$state-failing\n  [ $$(($$(date +%s) - $$(cat $$state-failing))) -le \"$$limit\" ] || kill 1\nfi\nexit 1\n"
+        - sh
+        - postgresql
+        - "90"
+      start_period: "8760h"
+      start_interval: "1s"
+      interval: "1h"
+    configs:
+      - source: pcctl-postgresql-wrapper
+        target: /usr/local/sbin/postgres
+        mode: 0555
+      - source: pcctl-postgresql-wrapper
+        target: /usr/local/sbin/initdb
+        mode: 0555
 networks:
   lan:
     ipam:
       config:
         - subnet: 10.9.0.0/24
+configs:
+  pcctl-postgresql-wrapper:
+    name: blog_pcctl-postgresql-wrapper-720a737a42d2
+    external: true
+# config blog_pcctl-postgresql-wrapper-720a737a42d2

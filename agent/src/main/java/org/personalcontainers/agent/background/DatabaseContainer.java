@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.personalcontainers.agent.backup.Restic;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.system.JobFiles;
 import org.personalcontainers.core.compose.DatabaseEngine;
+import org.personalcontainers.core.compose.yaml.DatabaseDefaults;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.SavedPart;
@@ -158,7 +160,7 @@ record DatabaseContainer(JobContext context, Restic restic, JobId id) {
       throws IOException, InterruptedException {
     String name = JobFiles.name(id);
     DatabaseEngine engine = saved.part().dump().orElseThrow().engine().orElseThrow();
-    List<String> run = runCommand(template, directory, saved.part().target());
+    List<String> run = runCommand(template, engine, directory, saved.part().target());
     if (engine == DatabaseEngine.MARIADB) {
       // A row can be twice as large in the dump.
       run.add("--max-allowed-packet=1G");
@@ -191,8 +193,8 @@ record DatabaseContainer(JobContext context, Restic restic, JobId id) {
     context.run("docker", "stop", "-t", "600", name);
   }
 
-  private List<String> runCommand(Template template, Path directory, String target)
-      throws IOException {
+  private List<String> runCommand(
+      Template template, DatabaseEngine engine, Path directory, String target) throws IOException {
     Path secrets = Path.of(JobFiles.secrets(id));
     List<String> command =
         new ArrayList<>(
@@ -217,6 +219,16 @@ record DatabaseContainer(JobContext context, Restic restic, JobId id) {
         Path copy = Files.writeString(secrets.resolve("file-" + command.size()), file.getValue());
         command.add("--volume=" + copy + ":" + file.getKey() + ":ro");
       }
+    }
+    if (engine == DatabaseEngine.POSTGRESQL) {
+      // The directory of the secrets is in /run, where nothing is executable.
+      Path wrapper =
+          Files.writeString(
+              Path.of(JobFiles.scratch(id), "postgresql-wrapper"),
+              DatabaseDefaults.postgresqlWrapper());
+      Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
+      DatabaseDefaults.WRAPPER_PATHS.forEach(
+          path -> command.add("--volume=" + wrapper + ":" + path + ":ro"));
     }
     command.addAll(List.of("--", template.image()));
     command.addAll(template.command());

@@ -420,10 +420,13 @@ public final class DockerEngine implements DockerDaemon {
 
   @Override
   public DaemonResult deploy(
-      StackName name, RenderedStack stack, List<RegistryCredential> registries) {
+      StackName name,
+      RenderedStack stack,
+      List<RegistryCredential> registries,
+      Set<ServiceName> deferred) {
     return switch (LocalDataPlacement.pinToVolumes(api, stack)) {
       case Fact.Known<RenderedStack>(RenderedStack pinned) ->
-          stacks.deploy(name, pinned, registries);
+          stacks.deploy(name, pinned, registries, deferred);
       case Fact.Unknown<RenderedStack>(String reason) -> new DaemonResult.Busy(reason);
     };
   }

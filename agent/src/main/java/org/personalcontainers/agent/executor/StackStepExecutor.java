@@ -56,7 +56,7 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
             pinToLocalData(step.stack(), stack),
             placed ->
                 StepResults.from(
-                    docker.deploy(step.stack(), placed, payload.registries()),
+                    docker.deploy(step.stack(), placed, payload.registries(), step.deferred()),
                     remedy(step.stack(), stack, swarm)))
         : StepResults.from(created);
   }

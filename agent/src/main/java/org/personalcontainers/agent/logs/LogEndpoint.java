@@ -265,19 +265,29 @@ public final class LogEndpoint {
       return names;
     }
 
-    /** Returns the id of the service's task that most recently exited without being stopped. */
+    /**
+     * Returns the id of the service's task that most recently exited without being stopped, or that
+     * has not finished starting for a long time.
+     */
     Optional<String> lastFailedTask(String service) throws IOException {
       NavigableMap<String, String> failed = new TreeMap<>();
       api.forEach(
               DockerApiClient.filtered("/tasks", "service", List.of(service)),
               task -> {
                 JsonNode status = task.path("Status");
-                if (FAILED_STATES.contains(status.path("State").asText())) {
+                if (FAILED_STATES.contains(status.path("State").asText())
+                    || isStuckStarting(task)) {
                   failed.put(status.path("Timestamp").asText(), task.path("ID").asText());
                 }
               })
           .orThrow();
       return Optional.ofNullable(failed.lastEntry()).map(Map.Entry::getValue);
+    }
+
+    private static boolean isStuckStarting(JsonNode task) {
+      return task.at("/Status/State").asText().equals("starting")
+          && Instant.parse(task.at("/Status/Timestamp").asText())
+              .isBefore(Instant.now().minus(Duration.ofMinutes(1)));
     }
 
     /** Shortens an error that Swarm inserts into a log stream, and replaces node ids with names. */

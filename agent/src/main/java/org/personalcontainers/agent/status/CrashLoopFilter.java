@@ -96,6 +96,7 @@ final class CrashLoopFilter {
         .rollout(Rollout.STEADY)
         .error(Optional.empty())
         .lastExit(Optional.empty())
+        .awaitsHealthcheck(false)
         .build();
   }
 }

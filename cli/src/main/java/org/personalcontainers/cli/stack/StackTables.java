@@ -26,6 +26,7 @@ public final class StackTables {
       case SCHEDULED -> "Scheduled";
       case MODIFIED -> "Modified";
       case STARTING -> "Starting";
+      case WAITING -> "Waiting";
       case FAILED -> "Failed";
       case ROLLED_BACK -> "Rolled back";
       case REMOVING -> "Stopping";

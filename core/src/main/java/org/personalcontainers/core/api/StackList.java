@@ -138,6 +138,8 @@ public record StackList(
     MODIFIED,
     /** The deployment or its health check is in progress. */
     STARTING,
+    /** The service waits for another service of its stack. */
+    WAITING,
     /** Some containers fail to start and swarm keeps retrying, or the health check failed. */
     FAILED,
     /** The update failed, and the previous version is running. */

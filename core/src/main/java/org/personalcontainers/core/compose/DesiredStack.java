@@ -22,6 +22,7 @@ public sealed interface DesiredStack {
    * @param earlierUpdates the start times of the updates that swarm had begun before this
    *     deployment; empty if there were none
    * @param blockVolumes empty if the stack has none
+   * @param dependencies what each service waits for; empty if all start at once
    */
   record Running(
       ContentHash content,
@@ -31,11 +32,13 @@ public sealed interface DesiredStack {
       Optional<Integer> lastGoodRevision,
       Optional<HealthGate> gate,
       Optional<List<Instant>> earlierUpdates,
-      Optional<List<BlockVolumeGroup>> blockVolumes)
+      Optional<List<BlockVolumeGroup>> blockVolumes,
+      Optional<SortedMap<ServiceName, List<ServiceDependency>>> dependencies)
       implements DesiredStack {
     public Running {
       services = SortedCopies.copy(services);
       blockVolumes = blockVolumes.filter(groups -> !groups.isEmpty()).map(List::copyOf);
+      dependencies = dependencies.filter(all -> !all.isEmpty()).map(SortedCopies::copy);
     }
 
     /** For a stack without settings in cluster.yml and without an earlier revision. */
@@ -44,6 +47,7 @@ public sealed interface DesiredStack {
           content,
           services,
           since,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -60,12 +64,21 @@ public sealed interface DesiredStack {
           lastGoodRevision,
           gate,
           earlierUpdates,
-          blockVolumes);
+          blockVolumes,
+          dependencies);
     }
 
     public Running withLastGoodRevision(Optional<Integer> revision) {
       return new Running(
-          content, services, since, settings, revision, gate, earlierUpdates, blockVolumes);
+          content,
+          services,
+          since,
+          settings,
+          revision,
+          gate,
+          earlierUpdates,
+          blockVolumes,
+          dependencies);
     }
 
     public Running withBlockVolumes(List<BlockVolumeGroup> groups) {
@@ -77,7 +90,25 @@ public sealed interface DesiredStack {
           lastGoodRevision,
           gate,
           earlierUpdates,
-          Optional.of(groups));
+          Optional.of(groups),
+          dependencies);
+    }
+
+    public Running withDependencies(SortedMap<ServiceName, List<ServiceDependency>> all) {
+      return new Running(
+          content,
+          services,
+          since,
+          settings,
+          lastGoodRevision,
+          gate,
+          earlierUpdates,
+          blockVolumes,
+          Optional.of(all));
+    }
+
+    public List<ServiceDependency> dependenciesOf(ServiceName service) {
+      return dependencies.map(all -> all.get(service)).orElse(List.of());
     }
 
     public List<BlockVolumeGroup> blockVolumeGroups() {
@@ -93,7 +124,8 @@ public sealed interface DesiredStack {
           lastGoodRevision,
           Optional.of(newGate),
           earlierUpdates,
-          blockVolumes);
+          blockVolumes,
+          dependencies);
     }
 
     /** Records the state of the stack before this deployment. */
@@ -106,7 +138,8 @@ public sealed interface DesiredStack {
           lastGoodRevision,
           gate,
           Optional.of(List.copyOf(updates)).filter(list -> !list.isEmpty()),
-          blockVolumes);
+          blockVolumes,
+          dependencies);
     }
 
     public boolean hasPassed() {

@@ -55,6 +55,7 @@ public enum FindingCode {
   STORAGE_CERTIFICATE_EXPIRING(60),
 
   // Services and certificates
+  DATABASE_UNAVAILABLE(60),
   SERVICE_DEGRADED(30),
   SERVICE_CRASH_LOOP(0),
   SERVICE_UNHEALTHY(20),

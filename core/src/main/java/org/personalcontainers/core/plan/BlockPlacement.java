@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.OperationTask;
@@ -252,5 +253,19 @@ public final class BlockPlacement {
                             .getValue()
                             .content()
                             .equals(Optional.ofNullable(running.services().get(service.getKey()))));
+  }
+
+  /** Returns a block volume of the service whose label no ready node has. */
+  public static Optional<BlockVolumeName> awaitedVolume(
+      PlanningInput input, DesiredStack.Running run, ServiceName service) {
+    return run.blockVolumeGroups().stream()
+        .filter(group -> group.services().contains(service))
+        .flatMap(group -> group.volumes().stream())
+        .filter(
+            volume ->
+                input.swarm().stream()
+                    .flatMap(view -> view.cluster().nodes().values().stream())
+                    .noneMatch(node -> node.isReady() && node.labels().containsKey(volume.label())))
+        .findFirst();
   }
 }

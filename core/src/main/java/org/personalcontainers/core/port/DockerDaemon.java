@@ -112,11 +112,16 @@ public interface DockerDaemon {
    * invalid or refers to an object that does not exist.
    *
    * @param registries each service gets the credential for the registry of its image
+   * @param deferred the services that are neither created nor updated
    */
-  DaemonResult deploy(StackName name, RenderedStack stack, List<RegistryCredential> registries);
+  DaemonResult deploy(
+      StackName name,
+      RenderedStack stack,
+      List<RegistryCredential> registries,
+      Set<ServiceName> deferred);
 
   default DaemonResult deploy(StackName name, RenderedStack stack) {
-    return deploy(name, stack, List.of());
+    return deploy(name, stack, List.of(), Set.of());
   }
 
   /** Removes a stack, except for its volumes. */

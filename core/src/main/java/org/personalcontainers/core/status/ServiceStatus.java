@@ -26,6 +26,10 @@ import org.personalcontainers.core.spec.HostPath;
  *     volume
  * @param ingressNames the host names and Traefik names in its labels, if another tool deployed it
  * @param placement reported only while a node is paused or drained
+ * @param database true for a recognized database, whose tasks run only when it accepts connections;
+ *     otherwise empty
+ * @param awaitsHealthcheck true if a container has started and has not passed its health check yet;
+ *     otherwise empty
  */
 public record ServiceStatus(
     String image,
@@ -41,7 +45,13 @@ public record ServiceStatus(
     Optional<Exit> lastExit,
     Optional<List<HostPath>> pinnedTo,
     Optional<SortedSet<String>> ingressNames,
-    Optional<Placement> placement) {
+    Optional<Placement> placement,
+    Optional<Boolean> database,
+    Optional<Boolean> awaitsHealthcheck) {
+  public ServiceStatus {
+    database = database.filter(value -> value);
+    awaitsHealthcheck = awaitsHealthcheck.filter(value -> value);
+  }
 
   /**
    * Where the tasks run.
@@ -99,6 +109,16 @@ public record ServiceStatus(
         && updateStart.filter(deployment.earlierUpdates().orElse(List.of())::contains).isEmpty();
   }
 
+  /** Returns whether this is a database that should accept connections, and does not. */
+  public boolean isUnavailableDatabase() {
+    return database.isPresent() && running == 0 && desired > 0;
+  }
+
+  /** Returns whether this is a database that is initializing or recovering. */
+  public boolean isStartingDatabase() {
+    return isUnavailableDatabase() && awaitsHealthcheck.isPresent() && !isCrashLooping();
+  }
+
   public boolean hasError(TaskError.Cause cause) {
     return error.filter(found -> found.cause() == cause).isPresent();
   }
@@ -129,6 +149,8 @@ public record ServiceStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -152,6 +174,8 @@ public record ServiceStatus(
     private Optional<Exit> lastExit = ServiceStatus.this.lastExit;
     private Optional<List<HostPath>> pinnedTo = ServiceStatus.this.pinnedTo;
     private Optional<Placement> placement = ServiceStatus.this.placement;
+    private Optional<Boolean> database = ServiceStatus.this.database;
+    private Optional<Boolean> awaitsHealthcheck = ServiceStatus.this.awaitsHealthcheck;
 
     private Builder() {}
 
@@ -220,6 +244,16 @@ public record ServiceStatus(
       return this;
     }
 
+    public Builder database(boolean value) {
+      database = Optional.of(value);
+      return this;
+    }
+
+    public Builder awaitsHealthcheck(boolean value) {
+      awaitsHealthcheck = Optional.of(value);
+      return this;
+    }
+
     public ServiceStatus build() {
       return new ServiceStatus(
           image,
@@ -235,7 +269,9 @@ public record ServiceStatus(
           lastExit,
           pinnedTo,
           ingressNames,
-          placement);
+          placement,
+          database,
+          awaitsHealthcheck);
     }
   }
 }

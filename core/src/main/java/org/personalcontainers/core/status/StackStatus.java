@@ -1,5 +1,7 @@
 package org.personalcontainers.core.status;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +23,14 @@ public record StackStatus(SortedMap<ServiceName, ServiceStatus> services) {
    */
   public boolean isManaged() {
     return services.values().stream().anyMatch(service -> service.content().isPresent());
+  }
+
+  /** Returns the databases that are initializing or recovering. */
+  public List<ServiceName> startingDatabases() {
+    return services.entrySet().stream()
+        .filter(service -> service.getValue().isStartingDatabase())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Returns a version that increases with every change to a service. */

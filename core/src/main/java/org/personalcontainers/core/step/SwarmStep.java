@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.Availability;
@@ -386,9 +388,23 @@ public sealed interface SwarmStep extends NodeStep {
    * Deploys a stack. The compose file can contain secrets, so it is sent as the step's payload.
    *
    * @param content the hash of the compose file
+   * @param deferred the services that stay as they are, because they wait for their dependencies
    */
-  record DeployStack(NodeName node, SwarmId swarm, StackName stack, ContentHash content)
+  record DeployStack(
+      NodeName node,
+      SwarmId swarm,
+      StackName stack,
+      ContentHash content,
+      @StoredDefault("[]") SortedSet<ServiceName> deferred)
       implements SwarmStep {
+    public DeployStack {
+      deferred = SortedCopies.copy(deferred);
+    }
+
+    public DeployStack(NodeName node, SwarmId swarm, StackName stack, ContentHash content) {
+      this(node, swarm, stack, content, new TreeSet<>());
+    }
+
     @Override
     public Set<StepLock> locks() {
       return Set.of(StepLock.on(StepLock.Kind.STACK, stack));

@@ -29,7 +29,7 @@ public final class DemoApp {
   private static final String COMPOSE_FILE = STACK + ".yml";
   private static final String DOMAIN = "miniflux.lab.test";
   private static final List<String> IMAGES = List.of("traefik", "miniflux/miniflux", "postgres");
-  private static final BlockVolumeName VOLUME = new BlockVolumeName(STACK + "_data");
+  static final BlockVolumeName VOLUME = new BlockVolumeName(STACK + "_data");
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final RealLab lab;
@@ -54,7 +54,7 @@ public final class DemoApp {
     run(progress, "pcctl stack deploy core");
     run(progress, "pcctl cluster vip " + floatingAddress() + " --yes");
     run(progress, "pcctl stack deploy " + file + " --set DOMAIN=" + DOMAIN + " --yes");
-    String login = curlCommand(adminPassword());
+    String login = curlCommand(adminPassword(), "me");
     Await.until(TIMEOUT, "Miniflux to accept the login", () -> first.run("sh", "-c", login).ok());
   }
 
@@ -81,7 +81,7 @@ public final class DemoApp {
     Or call its API:
       %4$s
     """
-            .formatted(floatingAddress(), DOMAIN, password, curlCommand(password))
+            .formatted(floatingAddress(), DOMAIN, password, curlCommand(password, "me"))
         + (holders.isEmpty() ? "" : failoverInstructions(holders.getFirst(), other, labFlag));
   }
 
@@ -97,9 +97,9 @@ public final class DemoApp {
   }
 
   /** Miniflux reads the user from the database, so the request tests both services. */
-  private String curlCommand(String password) {
-    return "curl -fk -m 10 --noproxy '*' --resolve %1$s:443:%2$s -u admin:%3$s https://%1$s/v1/me"
-        .formatted(DOMAIN, floatingAddress(), password);
+  String curlCommand(String password, String resource) {
+    return "curl -fk -m 10 --noproxy '*' --resolve %1$s:443:%2$s -u admin:%3$s https://%1$s/v1/%4$s"
+        .formatted(DOMAIN, floatingAddress(), password, resource);
   }
 
   /** Returns a free address of the lab's subnet. */

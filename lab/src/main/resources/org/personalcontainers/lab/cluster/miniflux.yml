@@ -12,6 +12,7 @@ services:
       CREATE_ADMIN: "1"
       ADMIN_USERNAME: admin
       ADMIN_PASSWORD_FILE: /run/secrets/admin_password
+    depends_on: [db]
     secrets: [admin_password]
     networks: [default, proxy_traefik]
     deploy:

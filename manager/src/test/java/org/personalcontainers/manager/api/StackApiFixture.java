@@ -306,6 +306,8 @@ public final class StackApiFixture {
             Optional.empty(),
             Optional.empty(),
             Optional.of(TraefikLabels.names(name + "_web", labels)),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     StackStatus stack = new StackStatus(new TreeMap<>(Map.of(new ServiceName("web"), service)));
     for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {

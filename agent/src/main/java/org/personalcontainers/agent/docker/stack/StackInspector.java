@@ -109,8 +109,22 @@ public final class StackInspector {
                 .filter(needsTasks)
                 .sorted(Comparator.comparing(service -> service.status().isHealthy()))
                 .gather(Gatherers.windowFixed(BATCH_SIZE))
-                .flatMap(batch -> withTaskDetailsForBatch(batch, nodes, deadline)))
+                .flatMap(
+                    batch ->
+                        withTaskDetailsForBatch(
+                            batch, withDatabases(batch, services), nodes, deadline)))
         .toList();
+  }
+
+  /** Adds the databases of the batch's stacks. */
+  private static List<SwarmStackService> withDatabases(
+      List<SwarmStackService> batch, List<SwarmStackService> all) {
+    Set<StackName> stacks =
+        batch.stream().map(SwarmStackService::stack).collect(Collectors.toSet());
+    Stream<SwarmStackService> databases =
+        all.stream()
+            .filter(it -> it.status().database().isPresent() && stacks.contains(it.stack()));
+    return Stream.concat(batch.stream(), databases).distinct().toList();
   }
 
   private static boolean mayBeMiscounted(SwarmStackService service) {
@@ -131,10 +145,14 @@ public final class StackInspector {
 
   /** If the tasks cannot be listed, the services keep swarm's counts and have no error details. */
   private Stream<SwarmStackService> withTaskDetailsForBatch(
-      List<SwarmStackService> services, JsonNode nodes, long deadline) {
-    if (!(tasks(services, deadline) instanceof DockerApiResponse.Ok(JsonNode tasks))) {
+      List<SwarmStackService> services,
+      List<SwarmStackService> withDatabases,
+      JsonNode nodes,
+      long deadline) {
+    if (!(tasks(withDatabases, deadline) instanceof DockerApiResponse.Ok(JsonNode all))) {
       return services.stream();
     }
+    JsonNode tasks = DatabaseOutages.withoutExits(all, withDatabases);
     TaskErrors errors = new TaskErrors(tasks, nodes, registryResults);
     TaskSlots slots = new TaskSlots(tasks);
     return services.stream()
@@ -160,7 +178,10 @@ public final class StackInspector {
       unstable.remove(service.id());
     }
     boolean isCrashLoop = slots.isCrashLooping(service, now);
-    boolean hasFailed = isCrashLoop || !counted.status().isHealthy();
+    // The error of an earlier task would make a long crash recovery look like a failure.
+    boolean isRecovering =
+        counted.status().isStartingDatabase() && !service.status().rollout().hasFailed();
+    boolean hasFailed = isCrashLoop || (!counted.status().isHealthy() && !isRecovering);
     boolean hasCompleted =
         !service.isGlobal() && counted.status().desired() < service.status().desired();
     return hasFailed || hasCompleted

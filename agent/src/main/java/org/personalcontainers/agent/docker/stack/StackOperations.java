@@ -2,6 +2,7 @@ package org.personalcontainers.agent.docker.stack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,13 +67,17 @@ public final class StackOperations {
    * would run again, and a service that is updating would lose its rollback target.
    */
   public DaemonResult deploy(
-      StackName name, RenderedStack stack, List<RegistryCredential> registries) {
+      StackName name,
+      RenderedStack stack,
+      List<RegistryCredential> registries,
+      Set<ServiceName> deferred) {
     return switch (objects.list("/services", name)) {
       case DockerApiResponse.Ok services ->
           deploy(
               name,
               stack,
               SwarmStackService.parseAll(services.body()),
+              deferred,
               new ServiceCredentials(registries));
       case DockerApiResponse response -> DockerResults.unknownOutcome(response);
     };
@@ -82,10 +87,11 @@ public final class StackOperations {
       StackName name,
       RenderedStack stack,
       List<SwarmStackService> running,
+      Set<ServiceName> deferred,
       ServiceCredentials logins) {
     return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(var file, var notices)
-        ? deploy(name, stack, new RunningStackDiff(file, running), logins)
+        ? deploy(name, stack, new RunningStackDiff(file, running, deferred), logins)
         : withConfigsAndSecrets(name, stack, () -> runner.deployAndPrune(name, stack));
   }
 
@@ -174,16 +180,19 @@ public final class StackOperations {
    * Compares the running services of a stack with its compose file.
    *
    * @param running the stack's current services
+   * @param deferred the services that stay as they are
    */
-  private record RunningStackDiff(ComposeFile file, List<SwarmStackService> running) {
+  private record RunningStackDiff(
+      ComposeFile file, List<SwarmStackService> running, Set<ServiceName> deferred) {
     /**
      * Returns the stack with only the services that need an update, or empty if all are up to date.
      */
     Optional<RenderedStack> changedServices(RenderedStack stack) {
-      Set<ServiceName> upToDate = upToDate();
-      return upToDate.containsAll(file.services().keySet())
+      Set<ServiceName> unchanged = new HashSet<>(upToDate());
+      unchanged.addAll(deferred);
+      return unchanged.containsAll(file.services().keySet())
           ? Optional.empty()
-          : Optional.of(stack.withCompose(ComposeYaml.withoutServices(file, upToDate)));
+          : Optional.of(stack.withCompose(ComposeYaml.withoutServices(file, unchanged)));
     }
 
     /**

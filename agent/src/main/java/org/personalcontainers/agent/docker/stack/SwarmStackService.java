@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceName;
@@ -99,6 +100,8 @@ public record SwarmStackService(
         Optional.empty(),
         LocalDataPlacement.pinnedTo(spec),
         ingressNames(spec),
+        Optional.empty(),
+        Optional.of(spec.path("Labels").has(DatabaseEngine.LABEL)),
         Optional.empty());
   }
 
@@ -195,6 +198,14 @@ public record SwarmStackService(
     return NON_RESTARTING_CONDITIONS.contains(policy.path("Condition").asText());
   }
 
+  /** Returns whether swarm restarts a failed task, however often it has failed. */
+  boolean alwaysRestarts() {
+    JsonNode policy = json.at("/Spec/TaskTemplate/RestartPolicy");
+    return !isJob()
+        && !policy.path("Condition").asText().equals("none")
+        && policy.path("MaxAttempts").asInt() == 0;
+  }
+
   private static boolean isJob(JsonNode spec) {
     JsonNode mode = spec.path("Mode");
     return mode.has("ReplicatedJob") || mode.has("GlobalJob");
@@ -282,8 +293,14 @@ public record SwarmStackService(
     return with(status.toBuilder().error(error).lastExit(lastExit).build());
   }
 
-  SwarmStackService with(int desired, int running, Rollout rollout) {
-    return with(status.toBuilder().desired(desired).running(running).rollout(rollout).build());
+  SwarmStackService with(int desired, int running, Rollout rollout, boolean awaitsHealthcheck) {
+    return with(
+        status.toBuilder()
+            .desired(desired)
+            .running(running)
+            .rollout(rollout)
+            .awaitsHealthcheck(awaitsHealthcheck)
+            .build());
   }
 
   private SwarmStackService with(ServiceStatus other) {

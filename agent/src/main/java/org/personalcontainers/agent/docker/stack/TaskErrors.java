@@ -53,7 +53,7 @@ public final class TaskErrors {
   /** Returns the most relevant error as one line. */
   public Optional<TaskError> latestError(SwarmStackService service) {
     return latestFailure(service)
-        .map(this::describe)
+        .map(task -> describe(task, service))
         .or(() -> updateMessage(service).map(TaskError::of));
   }
 
@@ -141,10 +141,16 @@ public final class TaskErrors {
     };
   }
 
-  private TaskError describe(JsonNode task) {
+  private TaskError describe(JsonNode task, SwarmStackService service) {
     String host = hostnames.getOrDefault(task.path("NodeID").asText(), "");
     String location = host.isEmpty() ? "" : " (on " + host + ")";
-    String error = truncate(errorText(task.path("Status")) + unmetConstraints(task), location);
+    // The added health check shuts a database down if the service's own check never passes.
+    String hint =
+        service.status().database().isPresent() && TaskSlots.hasState(task, "complete")
+            ? ", probably because its healthcheck keeps failing"
+            : "";
+    String error =
+        truncate(errorText(task.path("Status")) + hint + unmetConstraints(task), location);
     return imageErrors.explain(
         task,
         location,

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +34,7 @@ final class TaskSlots {
   /** A task that lasts longer, including its restart delay, is not part of a crash loop. */
   private static final Duration CRASH_LOOP_LIFETIME = Duration.ofMinutes(5);
 
-  private static final Duration CRASH_LOOP_MARGIN = Duration.ofSeconds(20);
+  private static final Duration CRASH_LOOP_MARGIN = Duration.ofSeconds(15);
 
   private final JsonNode tasks;
 
@@ -66,12 +65,14 @@ final class TaskSlots {
     return service.with(
         service.isGlobal() ? all.size() : desiredCount(service, serviceTasks, all),
         running.size(),
-        rollout(service.status().rollout(), isRolledBack));
+        rollout(service.status().rollout(), isRolledBack),
+        active.stream()
+            .anyMatch(task -> hasState(task, "starting") && hasCurrentSpec(service, task)));
   }
 
   /**
    * Returns whether the last tasks of a slot all exited early. The loop has ended when the next
-   * task has lasted more than twice as long.
+   * task has outlived the typical one.
    */
   boolean isCrashLooping(SwarmStackService service, Instant now) {
     return tasksOf(service).stream()
@@ -93,10 +94,11 @@ final class TaskSlots {
     if (exits.size() < CRASH_LOOP_EXITS) {
       return false;
     }
-    Duration longest = Collections.max(exits.stream().map(TaskSlots::lifetime).toList());
-    Instant end =
-        TaskErrors.time(exits.getFirst()).plus(longest.multipliedBy(2)).plus(CRASH_LOOP_MARGIN);
-    return longest.compareTo(CRASH_LOOP_LIFETIME) < 0 && now.isBefore(end);
+    List<Duration> lifetimes = exits.stream().map(TaskSlots::lifetime).sorted().toList();
+    // The longest can include the time before the fault, or a wait for a node.
+    Duration median = lifetimes.get(lifetimes.size() / 2);
+    Instant end = TaskErrors.time(exits.getFirst()).plus(median).plus(CRASH_LOOP_MARGIN);
+    return lifetimes.getLast().compareTo(CRASH_LOOP_LIFETIME) < 0 && now.isBefore(end);
   }
 
   private static Duration lifetime(JsonNode task) {
@@ -130,7 +132,7 @@ final class TaskSlots {
     return serviceTasks;
   }
 
-  private static boolean isActive(JsonNode task) {
+  static boolean isActive(JsonNode task) {
     return ACTIVE_STATES.contains(task.path("DesiredState").asText());
   }
 
@@ -152,7 +154,7 @@ final class TaskSlots {
     return hasState(task, "complete");
   }
 
-  private static boolean hasState(JsonNode task, String state) {
+  static boolean hasState(JsonNode task, String state) {
     return task.path("Status").path("State").asText().equals(state);
   }
 

@@ -40,7 +40,14 @@ class CrashLoopTest extends StackDaemonFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"3,6,1,true", "3,120,100,true", "2,6,1,false", "3,6,60,false", "4,3600,1,false"})
+  @CsvSource({
+    "3,6,1,true",
+    "3,120,100,true",
+    "2,6,1,false",
+    "3,6,25,false",
+    "3,120,140,false",
+    "4,3600,1,false"
+  })
   void needsThreeEarlyAndRecentExits(int exits, int lifetime, int sinceExit, boolean expected) {
     assertEquals(expected, observe(exits, lifetime, sinceExit, false).isCrashLooping());
   }

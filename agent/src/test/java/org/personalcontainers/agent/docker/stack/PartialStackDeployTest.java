@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
@@ -45,6 +47,7 @@ class PartialStackDeployTest extends StackDaemonFixture {
 
   private final List<String> commands = new CopyOnWriteArrayList<>();
   private StackOperations operations;
+  private Set<ServiceName> deferred = Set.of();
 
   @BeforeEach
   void createOperations() {
@@ -64,7 +67,19 @@ class PartialStackDeployTest extends StackDaemonFixture {
     return operations.deploy(
         new StackName("blog"),
         new RenderedStack(compose, new TreeMap<>(), new TreeMap<>()),
-        List.of());
+        List.of(),
+        deferred);
+  }
+
+  @Test
+  void neitherUpdatesNorRemovesDeferredService() {
+    deferred = Set.of(new ServiceName("web"));
+
+    assertEquals(
+        new DaemonResult.Done(), deploy(COMPOSE.replace(CONTENT, "b".repeat(64)), seed, web));
+
+    assertDeployedOnly("seed", "blog");
+    assertTrue(daemon.requests().stream().noneMatch(it -> it.startsWith("DELETE /services")));
   }
 
   private void assertDeployedOnly(String included, String excluded) {

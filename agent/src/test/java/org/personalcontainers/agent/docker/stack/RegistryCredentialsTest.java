@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class RegistryCredentialsTest extends StackDaemonFixture {
     assertEquals(
         new DaemonResult.Done(),
         operations(daemon, run, this::record, Duration.ZERO)
-            .deploy(new StackName("blog"), stack, List.of(credentials)));
+            .deploy(new StackName("blog"), stack, List.of(credentials), Set.of()));
     try (Stream<Path> left = Files.list(run)) {
       assertEquals(List.of(), left.toList());
     }

@@ -110,7 +110,7 @@ class StackOperationsTest {
   @Test
   void skipsUpToDateService() {
     stubRunningService(CONTENT, "completed");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of(), Set.of()));
     assertTrue(deployed.isEmpty());
     assertEquals(1, daemon.requests().size());
   }
@@ -118,21 +118,22 @@ class StackOperationsTest {
   @Test
   void deploysChangedService() {
     stubRunningService("6".repeat(64), "completed");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of(), Set.of()));
     assertEquals(List.of(COMPOSE), deployed);
   }
 
   @Test
   void retriesPausedUpdate() {
     stubRunningService(CONTENT, "paused");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of(), Set.of()));
     assertEquals(1, deployed.size());
   }
 
   @Test
   void doesNotDeployWhenServicesAreUnknown() {
     daemon.stub("GET /services" + FILTER, 503, "{\"message\":\"not a swarm manager\"}");
-    assertInstanceOf(DaemonResult.Indeterminate.class, operations.deploy(BLOG, stack(), List.of()));
+    assertInstanceOf(
+        DaemonResult.Indeterminate.class, operations.deploy(BLOG, stack(), List.of(), Set.of()));
     assertTrue(deployed.isEmpty());
   }
 
@@ -143,7 +144,7 @@ class StackOperationsTest {
     daemon
         .stub("POST /configs/create", 201, "{\"ID\":\"c1\"}")
         .stub("POST /secrets/create", 409, "{\"message\":\"name conflicts\"}");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of(), Set.of()));
     assertEquals(List.of("POST /configs/create", "POST /secrets/create"), requests("POST"));
     assertEquals(1, deployed.size());
   }
@@ -153,7 +154,8 @@ class StackOperationsTest {
     configs.put(name("settings", "a"), object("a"));
     daemon.stub("POST /configs/create", 400, "{\"message\":\"config data must be smaller\"}");
     DaemonResult.Rejected result =
-        assertInstanceOf(DaemonResult.Rejected.class, operations.deploy(BLOG, stack(), List.of()));
+        assertInstanceOf(
+            DaemonResult.Rejected.class, operations.deploy(BLOG, stack(), List.of(), Set.of()));
     assertTrue(result.reason().contains("blog_settings"), result.reason());
     assertTrue(deployed.isEmpty());
   }
@@ -162,7 +164,8 @@ class StackOperationsTest {
   void doesNotDeployWhenSecretOutcomeIsUnknown() {
     secrets.put(name("password", "b"), object("b"));
     daemon.stub("POST /secrets/create", 500, "{\"message\":\"lost leader\"}");
-    assertInstanceOf(DaemonResult.Indeterminate.class, operations.deploy(BLOG, stack(), List.of()));
+    assertInstanceOf(
+        DaemonResult.Indeterminate.class, operations.deploy(BLOG, stack(), List.of(), Set.of()));
     assertTrue(deployed.isEmpty());
   }
 
@@ -190,7 +193,7 @@ class StackOperationsTest {
             """
                 .formatted(currentName))
         .stub("DELETE /configs/c4", 500, "{\"message\":\"not now\"}");
-    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of()));
+    assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of(), Set.of()));
     assertEquals(Set.of("DELETE /configs/c4"), Set.copyOf(requests("DELETE")));
   }
 
@@ -199,7 +202,7 @@ class StackOperationsTest {
     CommandRunner docker = (timeout, argv, input) -> new CommandRunner.Exited(1, "", stderr);
     DaemonResult result =
         StackDaemonFixture.operations(daemon, directory, docker, StackOperations.REMOVAL_TIMEOUT)
-            .deploy(BLOG, stack(), List.of());
+            .deploy(BLOG, stack(), List.of(), Set.of());
     assertEquals(new DaemonResult.Rejected(stderr), result);
   }
 
@@ -293,7 +296,7 @@ class StackOperationsTest {
     daemon.stub("GET /services" + FILTER, 200, "[]");
     daemon.stub("GET /configs" + FILTER, 200, "[]").stub("GET /secrets" + FILTER, 200, "[]");
     String unparsable = COMPOSE.replace("image:", "picture: x\n    image:");
-    operations.deploy(BLOG, new RenderedStack(unparsable, configs, secrets), List.of());
+    operations.deploy(BLOG, new RenderedStack(unparsable, configs, secrets), List.of(), Set.of());
     assertEquals(1, deployed.size(), deployed::toString);
   }
 }

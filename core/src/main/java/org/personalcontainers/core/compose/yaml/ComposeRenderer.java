@@ -30,6 +30,7 @@ import org.personalcontainers.core.compose.yaml.ConfigOrSecretExtractor.Uploaded
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
@@ -104,22 +105,31 @@ final class ComposeRenderer {
 
   private Mapping renderEachService(Mapping document, Mapping services, ComposeFile file) {
     Map<String, Entry> entries = new LinkedHashMap<>(services.byKey());
+    Set<ServiceName> dependent = ServiceDependencies.of(file).keySet();
     for (ComposeService service : file.services().values()) {
       Entry entry = entries.get(service.name().value());
       if (entry != null) {
-        var value = renderService(entry.value(), service, describeDependencies(document, service));
+        var value =
+            renderService(
+                entry.value(),
+                service,
+                dependent.contains(service.name()),
+                describeResources(document, service));
         entries.put(entry.key(), new Entry(entry.key(), entry.position(), value));
       }
     }
     return YamlTreeEdits.with(services, entries);
   }
 
-  private YamlNode renderService(YamlNode tree, ComposeService service, String dependencies) {
+  private YamlNode renderService(
+      YamlNode tree, ComposeService service, boolean isDependent, String resources) {
     if (!(tree instanceof Mapping mapping)) {
       return tree;
     }
-    Mapping rendered = ServiceDefaults.apply(envFiles.inline(mapping, service), service);
-    String all = ComposePrinter.print(rendered) + dependencies;
+    Mapping rendered =
+        ServiceDefaults.apply(envFiles.inline(mapping, service), service, isDependent);
+    String all =
+        ComposePrinter.print(YamlTreeEdits.without(rendered, ServiceDependencies.KEY)) + resources;
     ContentHash content = ContentHash.of(all);
     serviceHashes.put(service.name(), content);
     return YamlTreeEdits.update(
@@ -138,11 +148,22 @@ final class ComposeRenderer {
    * definitions are excluded, because changing them would run a completed job again. The names of
    * configs and secrets already contain their content hashes.
    */
-  private static String describeDependencies(Mapping document, ComposeService service) {
+  private static String describeResources(Mapping document, ComposeService service) {
     return printSection(document, "networks", StackNetworks.used(service))
         + printSection(withoutSizes(document), "volumes", volumes(service))
-        + describeGrants(document, "configs", service.references().configs())
+        + describeGrants(document, "configs", configs(document, service))
         + describeGrants(document, "secrets", service.references().secrets());
+  }
+
+  /** Includes the configs that were added after the file was parsed. */
+  private static Set<ResourceName> configs(Mapping document, ComposeService service) {
+    Set<ResourceName> keys = new TreeSet<>(service.references().configs());
+    if (new ComposeNode(KeyPath.ROOT, document)
+        .itemsAt("services", service.name().value(), "configs").stream()
+            .anyMatch(DatabaseDefaults::isWrapper)) {
+      keys.add(DatabaseDefaults.WRAPPER);
+    }
+    return keys;
   }
 
   /** A new size limit does not restart the services. */

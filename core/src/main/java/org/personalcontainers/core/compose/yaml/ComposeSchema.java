@@ -90,7 +90,9 @@ final class ComposeSchema {
   }
 
   private static ValueSchema dependency() {
-    return MappingSchemaBuilder.of(TEXT, "condition")
+    return MappingSchemaBuilder.of(
+            oneOf("service_started", "service_healthy", "service_completed_successfully"),
+            "condition")
         .and(ScalarType.FLAG, "required", "restart")
         .build();
   }

@@ -96,6 +96,7 @@ public final class ComposeYaml {
     ComposeFile file =
         new ComposeDocumentParser(interpolator, diagnostics)
             .parse(isolated ? StackIsolation.apply(translated) : translated, all);
+    ServiceDependencies.check(file, diagnostics);
     StackExtensions.validate(tree, normalizer, diagnostics);
     interpolator.reportMissing(all.byName().keySet());
     return problems.isEmpty()
@@ -245,11 +246,16 @@ public final class ComposeYaml {
             }));
   }
 
-  /** Prints a rendered file without the given services. Top-level definitions are retained. */
+  /**
+   * Prints a rendered file for Docker, without the given services and without depends_on. Top-level
+   * definitions are retained.
+   */
   public static String withoutServices(ComposeFile rendered, Set<ServiceName> services) {
     return ComposePrinter.print(
         YamlTreeEdits.update(
-            rendered.document(),
+            YamlTreeEdits.mapServices(
+                rendered.document(),
+                (_, service) -> YamlTreeEdits.without(service, ServiceDependencies.KEY)),
             "services",
             all -> {
               Mapping rest = all;
@@ -291,7 +297,8 @@ public final class ComposeYaml {
       StackName stack,
       Map<LocalFilePath, byte[]> files,
       Set<SecretName> clusterSecrets) {
-    return new ComposeRenderer(stack, files, clusterSecrets, file.values()).render(file);
+    return new ComposeRenderer(stack, files, clusterSecrets, file.values())
+        .render(DatabaseDefaults.apply(file));
   }
 
   /** Drops NET_RAW, with which a container can spoof ARP and read its neighbors' traffic. */

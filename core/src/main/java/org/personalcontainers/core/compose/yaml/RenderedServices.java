@@ -12,6 +12,7 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceMount;
@@ -94,13 +95,17 @@ public record RenderedServices(ComposeFile file) {
             service ->
                 ComposeNode.root(file)
                     .textAt("services", service.value(), "healthcheck", "start_period")
-                    .map(text -> seconds(text) * replicas(service).orElse(1))
+                    .map(
+                        text ->
+                            DatabaseDefaults.isDatabase(file, service)
+                                ? DatabaseEngine.START_TIMEOUT.toSeconds()
+                                : seconds(text) * replicas(service).orElse(1))
                     .stream())
         .max(Comparator.naturalOrder())
         .map(seconds -> Duration.ofSeconds(Math.min(Math.round(seconds), Integer.MAX_VALUE)));
   }
 
-  private static double seconds(String duration) {
+  static double seconds(String duration) {
     return DURATION_PART
         .matcher(duration)
         .results()

@@ -24,11 +24,19 @@ final class ServiceDefaults {
 
   private ServiceDefaults() {}
 
-  static Mapping apply(Mapping service, ComposeService parsed) {
+  /**
+   * Applies the defaults.
+   *
+   * @param isDependent whether the service needs another one, such as a database. It may exit at
+   *     once for as long as that is away, and restarts without a delay would use a whole core.
+   */
+  static Mapping apply(Mapping service, ComposeService parsed, boolean isDependent) {
     return YamlTreeEdits.update(
         service,
         "deploy",
-        deploy -> withDeployDefaults(withRestartPolicy(deploy, service), parsed));
+        deploy ->
+            withDeployDefaults(
+                withRestartPolicy(deploy, service), parsed, isDependent ? "3s" : "0s"));
   }
 
   /**
@@ -76,10 +84,10 @@ final class ServiceDefaults {
             update -> YamlTreeEdits.withDefault(update, "failure_action", "continue"));
   }
 
-  private static Mapping withDeployDefaults(Mapping deploy, ComposeService parsed) {
+  private static Mapping withDeployDefaults(Mapping deploy, ComposeService parsed, String delay) {
     Mapping withDelay =
         YamlTreeEdits.update(
-            deploy, POLICY, policy -> YamlTreeEdits.withDefault(policy, "delay", "0s"));
+            deploy, POLICY, policy -> YamlTreeEdits.withDefault(policy, "delay", delay));
     if (isJob(deploy)) {
       return withDelay;
     }

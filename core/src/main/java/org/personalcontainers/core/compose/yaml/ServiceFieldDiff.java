@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceFieldChange.Kind;
 import org.personalcontainers.core.compose.ServiceHashLabel;
@@ -37,7 +38,7 @@ public record ServiceFieldDiff(Version before, Version after) {
       Set.of("ports", "volumes", "networks", "configs", "secrets");
 
   private static final String MAIN_FIELDS =
-      "image|ports.*|environment.*|deploy\\.(replicas|resources.*|labels.*\\.(rule|server\\.port|schedule))";
+      "image|ports.*|environment.*|depends_on(.*condition)?|added\\..*|deploy\\.(replicas|resources.*|labels.*\\.(rule|server\\.port|schedule))";
 
   /** Labels that the cluster manages. */
   private static final Set<String> INTERNAL_FIELDS =
@@ -45,6 +46,7 @@ public record ServiceFieldDiff(Version before, Version after) {
           "deploy.labels." + ServiceHashLabel.NAME,
           "deploy.labels." + NamedVolumes.NODE_LABEL,
           "deploy.labels." + IpvsFallback.LABEL,
+          "deploy.labels." + DatabaseEngine.LABEL,
           "labels." + RenderedServices.RESTART_LABEL);
 
   /** One version of a stack. */
@@ -128,8 +130,33 @@ public record ServiceFieldDiff(Version before, Version after) {
               children(node).forEach(child -> collect(document, key(child), child, fields));
               // Our default order depends on the mounts, so it can disappear as a side effect.
               fields.putIfAbsent("deploy.update_config.order", List.of("stop-first"));
+              describeDatabaseDefaults(node, fields);
             });
     return fields;
+  }
+
+  /** Says what the cluster has added to a database, instead of showing its scripts. */
+  private static void describeDatabaseDefaults(
+      ComposeNode service, SortedMap<String, List<String>> fields) {
+    if (fields.containsKey("deploy.labels." + DatabaseEngine.LABEL)) {
+      fields.keySet().removeAll(Set.of("healthcheck.test", "healthcheck.start_period"));
+      add(
+          fields,
+          "added.healthcheck",
+          "waits until it accepts connections; replaces the check of the image");
+      service.itemsAt("healthcheck", "test").stream()
+          .skip(DatabaseDefaults.CHECK_WORDS)
+          .map(ServiceFieldDiff::inline)
+          .reduce((first, second) -> first + " " + second)
+          .ifPresent(own -> add(fields, "healthcheck.test", own));
+    }
+    if (fields.remove("configs[" + DatabaseDefaults.WRAPPER + "]") != null) {
+      add(fields, "added.initdb", "one sync of the file system instead of one for each file");
+      add(
+          fields,
+          "added.recovery_init_sync_method",
+          "syncfs, unless you set it (version 14 and later)");
+    }
   }
 
   private static void collect(
@@ -213,7 +240,7 @@ public record ServiceFieldDiff(Version before, Version after) {
     /** Fields that are shown unless they contain a variable that is known to be secret. */
     private static final Pattern STRUCTURAL =
         Pattern.compile(
-            "image|(ports|networks|configs)\\[.*|deploy\\.(?!labels).*"
+            "image|added\\..*|depends_on.*|(ports|networks|configs)\\[.*|deploy\\.(?!labels).*"
                 + "|deploy\\.labels\\.traefik\\..*\\.(rule|port|middlewares)");
 
     private final ComposeNode source;

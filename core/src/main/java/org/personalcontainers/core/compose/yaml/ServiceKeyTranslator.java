@@ -15,7 +15,6 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 /** Replaces the service keys of docker compose with their equivalents under {@code deploy}. */
 record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
   static final String SCHEDULE = "x-schedule";
-  private static final String DEPENDS_ON = "depends_on";
 
   /** A service key and the path that replaces it. */
   private record Move(String key, List<String> target) {}
@@ -33,7 +32,7 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
     return YamlTreeEdits.mapServices(
         document,
         (node, service) -> {
-          YamlNode.Mapping result = withoutDependencies(node, service);
+          YamlNode.Mapping result = service;
           for (Move move : MOVES) {
             result = move(node, result, move);
           }
@@ -50,7 +49,7 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
   private static Set<KeyPath> jobs(ComposeNode root) {
     Set<KeyPath> jobs = new HashSet<>();
     for (ComposeNode service : root.children("services")) {
-      for (ComposeNode dependency : service.children(DEPENDS_ON)) {
+      for (ComposeNode dependency : service.children(ServiceDependencies.KEY)) {
         if (dependency
             .child("condition")
             .filter(condition -> condition.hasText("service_completed_successfully"))
@@ -62,14 +61,10 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
     return jobs;
   }
 
-  private YamlNode.Mapping asJob(ComposeNode node, YamlNode.Mapping service) {
+  private static YamlNode.Mapping asJob(ComposeNode node, YamlNode.Mapping service) {
     if (node.descendant("deploy", "mode").isPresent()) {
       return service;
     }
-    diagnostics.warn(
-        node,
-        "the service runs as a job, because another service depends on its completion",
-        "to confirm this, add deploy: {mode: replicated-job}");
     return YamlTreeEdits.update(
         service, "deploy", deploy -> YamlTreeEdits.withDefault(deploy, "mode", "replicated-job"));
   }
@@ -127,15 +122,6 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
                   YamlTreeEdits.text(deploy.position(), "continue"));
           return YamlTreeEdits.withSettings(result, "labels", labels);
         });
-  }
-
-  private YamlNode.Mapping withoutDependencies(ComposeNode node, YamlNode.Mapping service) {
-    diagnostics.warnAtKey(
-        node,
-        DEPENDS_ON,
-        "swarm starts all services at the same time and does not wait for dependencies",
-        "make sure that the service retries, or exits so that swarm restarts it");
-    return YamlTreeEdits.without(service, DEPENDS_ON);
   }
 
   private YamlNode.Mapping move(ComposeNode node, YamlNode.Mapping service, Move move) {

@@ -287,9 +287,13 @@ final class SimulatedDocker implements DockerDaemon {
 
   @Override
   public DaemonResult deploy(
-      StackName name, RenderedStack stack, List<RegistryCredential> registries) {
+      StackName name,
+      RenderedStack stack,
+      List<RegistryCredential> registries,
+      Set<ServiceName> deferred) {
     return submitToLeader(
-        "stack " + name, leadership -> SwarmStacks.deploy(leadership.state(), name, stack));
+        "stack " + name,
+        leadership -> SwarmStacks.deploy(leadership.state(), name, stack, deferred));
   }
 
   @Override

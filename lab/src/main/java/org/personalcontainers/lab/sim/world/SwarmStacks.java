@@ -27,7 +27,8 @@ import org.personalcontainers.core.status.SwarmStatus;
 final class SwarmStacks {
   private SwarmStacks() {}
 
-  static SwarmDecision deploy(SwarmStatus observed, StackName name, RenderedStack stack) {
+  static SwarmDecision deploy(
+      SwarmStatus observed, StackName name, RenderedStack stack, Set<ServiceName> deferred) {
     return switch (ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)) {
       case ComposeParseResult.Invalid(var problems) ->
           SwarmDecision.rejected(problems.getFirst().toString());
@@ -36,16 +37,17 @@ final class SwarmStacks {
               .map(
                   network ->
                       SwarmDecision.rejected("network \"" + network + "\" could not be found"))
-              .orElseGet(() -> deploy(observed, name, file));
+              .orElseGet(() -> deploy(observed, name, file, deferred));
     };
   }
 
-  private static SwarmDecision deploy(SwarmStatus observed, StackName name, ComposeFile file) {
+  private static SwarmDecision deploy(
+      SwarmStatus observed, StackName name, ComposeFile file, Set<ServiceName> deferred) {
     return observed
         .stacks()
         .ifKnown()
         .map(stacks -> Optional.ofNullable(stacks.get(name)).map(StackStatus::services))
-        .map(running -> deploy(observed, name, file, running.orElseGet(TreeMap::new)))
+        .map(running -> deploy(observed, name, file, deferred, running.orElseGet(TreeMap::new)))
         .orElse(
             new SwarmDecision.Unchanged(
                 new DaemonResult.Indeterminate("the running stacks are unknown")));
@@ -55,12 +57,16 @@ final class SwarmStacks {
       SwarmStatus observed,
       StackName name,
       ComposeFile file,
+      Set<ServiceName> deferred,
       SortedMap<ServiceName, ServiceStatus> running) {
     TreeMap<ServiceName, ServiceStatus> all = new TreeMap<>();
     file.services()
         .forEach(
             (key, service) ->
                 all.put(key, service(service, running.get(key), observed.asOf() + 1)));
+    for (ServiceName service : deferred) {
+      all.computeIfPresent(service, (_, _) -> running.get(service));
+    }
     return all.equals(running)
         ? SwarmDecision.done()
         : new SwarmDecision.Changed(observed.withStack(name, new StackStatus(all)));

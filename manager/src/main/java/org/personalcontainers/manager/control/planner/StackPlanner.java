@@ -1,7 +1,10 @@
 package org.personalcontainers.manager.control.planner;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -13,6 +16,7 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
+import org.personalcontainers.core.plan.StartOrder;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -22,7 +26,8 @@ import org.personalcontainers.core.step.SwarmStep;
 
 /**
  * Deploys, updates and removes stacks to match their desired state. Stacks that were deployed
- * without pcctl are never changed. Running the containers is left to swarm.
+ * without pcctl are never changed. A service is deployed when its dependencies are ready. Running
+ * the containers is left to swarm.
  */
 final class StackPlanner implements ResourcePlanner {
   @Override
@@ -135,17 +140,26 @@ final class StackPlanner implements ResourcePlanner {
         actual.isEmpty()
             ? prerequisites.blocker()
             : actual.flatMap(stack -> rolledBack(name, desired, stack));
+    SortedSet<ServiceName> deferred = StartOrder.of(desired, actual).deferred();
     if (blocker.isPresent()) {
       builder.addWaiting(subject(name), blocker.get());
-    } else {
+    } else if (!without(deferred, contents(actual)).equals(without(deferred, desired.services()))) {
       builder.add(
           subject(name),
           new SwarmStep.DeployStack(
               prerequisites.view().via(),
               prerequisites.view().cluster().id(),
               name,
-              desired.content()));
+              desired.content(),
+              deferred));
     }
+  }
+
+  private static Map<ServiceName, ContentHash> without(
+      Set<ServiceName> services, Map<ServiceName, ContentHash> contents) {
+    Map<ServiceName, ContentHash> rest = new TreeMap<>(contents);
+    rest.keySet().removeAll(services);
+    return rest;
   }
 
   /**

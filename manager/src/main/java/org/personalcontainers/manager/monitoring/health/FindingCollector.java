@@ -110,6 +110,16 @@ final class FindingCollector {
             FindingCode.DISK_READ_ONLY);
   }
 
+  /** Returns whether the service is down because of a block volume or a database. */
+  boolean explainsOutageOf(EventSubject service) {
+    return findings.stream()
+        .anyMatch(
+            finding ->
+                (finding.code() == FindingCode.BLOCK_VOLUME_DETACHED
+                        || finding.code() == FindingCode.DATABASE_UNAVAILABLE)
+                    && finding.concerns(service));
+  }
+
   /** Records that a finding about another subject also explains an outage of this node. */
   void markOutageExplained(NodeName node) {
     explained.add(node);

@@ -43,7 +43,9 @@ final class HealthChecks {
 
           // Services and certificates
           new DeploymentHealthCheck(),
+          new DatabaseHealthCheck(),
           new ServiceHealthCheck(),
+          DatabaseHealthCheck::addConsequences,
           new JobHealthCheck(),
           new CertificateHealthCheck(),
           new IngressHealthCheck(),

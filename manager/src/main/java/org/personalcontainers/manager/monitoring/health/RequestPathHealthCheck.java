@@ -22,6 +22,7 @@ final class RequestPathHealthCheck implements HealthCheck {
               && run.content().equals(target.content());
       if (!isDeployed
           || findings.explainsOutageOf(failure.node())
+          || findings.explainsOutageOf(service)
           || findings.has(
               service,
               FindingCode.SERVICE_DEGRADED,

@@ -6,10 +6,12 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.plan.StartOrder;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -18,6 +20,7 @@ import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.core.status.TaskError.Cause;
+import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 
 /** Reports services whose tasks are missing, keep exiting or fail their health check. */
@@ -72,9 +75,18 @@ final class ServiceHealthCheck implements HealthCheck {
                 found -> found instanceof DesiredStack.Running run ? run.gate() : Optional.empty())
             .filter(gate -> gate.status() == HealthGate.Status.PENDING)
             .isPresent();
+    if (desired.orElse(null) instanceof DesiredStack.Running run) {
+      reportDeferred(stack, new StartOrder(run, status.services()), findings);
+    }
     for (var entry : status.services().entrySet()) {
       var name = entry.getKey();
       var service = entry.getValue();
+      if (service.error().isEmpty()
+          && desired.orElse(null) instanceof DesiredStack.Running run
+          && !new StartOrder(run, status.services()).unavailableDatabasesOf(name).isEmpty()) {
+        // The finding of the database lists it.
+        continue;
+      }
       String logs =
           status.isManaged()
               ? "pcctl stack logs " + stack + " " + name
@@ -83,6 +95,24 @@ final class ServiceHealthCheck implements HealthCheck {
           status.isManaged() ? "pcctl stack ps " + stack : "docker stack ps --no-trunc " + stack;
       new ServiceEvaluation(input, findings, stack, stack + "_" + name, service, logs, tasks)
           .run(isDeploying);
+    }
+  }
+
+  /** A job that never ends looks like a healthy service, so the service that waits is reported. */
+  private static void reportDeferred(StackName stack, StartOrder order, FindingCollector findings) {
+    for (ServiceName service : order.deferred()) {
+      List<ServiceName> awaited = order.awaitedBy(service);
+      if (awaited.stream()
+          .map(order.observed()::get)
+          .allMatch(status -> status != null && status.isHealthy())) {
+        findings.warning(
+            FindingCode.SERVICE_NOT_STARTING,
+            EventSubject.Kind.SERVICE.named(stack + "_" + service),
+            "Service %s_%s is not deployed yet, because it waits for %s."
+                .formatted(stack, service, NameListFormatter.format(awaited)),
+            "To see why, run: pcctl stack logs %s %s".formatted(stack, awaited.getFirst()),
+            EventSubject.Kind.STACK.named(stack));
+      }
     }
   }
 
@@ -130,12 +160,15 @@ final class ServiceHealthCheck implements HealthCheck {
       }
     }
 
-    /** Adds the service to the finding of the volume or node that it is waiting for, if any. */
+    /**
+     * Adds the service to the finding of the volume, database or node that it is waiting for, if
+     * any.
+     */
     private boolean isExplained() {
+      if (findings.explainsOutageOf(subject())) {
+        return true;
+      }
       for (Finding volume : findings.all()) {
-        if (volume.code() == FindingCode.BLOCK_VOLUME_DETACHED && volume.concerns(subject())) {
-          return true;
-        }
         if (volume.code() == FindingCode.VOLUME_UNAVAILABLE
             && service.hasError(Cause.MOUNT_FAILED)) {
           addToFindingOf(volume.subject(), "Service %s cannot start.".formatted(name));

@@ -96,7 +96,7 @@ public record StackHistoryView(ApiContext context, StackName name) {
   private static Status status(StackList.State state) {
     return switch (state) {
       case RUNNING, COMPLETED, SCHEDULED, MODIFIED -> Status.RUNNING;
-      case STARTING -> Status.STARTING;
+      case STARTING, WAITING -> Status.STARTING;
       case FAILED -> Status.FAILED;
       case ROLLED_BACK -> Status.ROLLED_BACK;
       case REMOVING, STOPPED -> Status.STOPPED;

@@ -1,14 +1,18 @@
 package org.personalcontainers.manager.workload.gate;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.personalcontainers.core.api.StackList;
 import org.personalcontainers.core.api.StackList.State;
+import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
@@ -38,6 +42,7 @@ final class DeploymentMonitor {
   private final Timer erroring = new Timer();
   private final Timer unreachable = new Timer();
   private final Timer lastRequest = new Timer();
+  private final Map<ServiceName, Timer> databaseStarts = new HashMap<>();
   private final Set<ServiceName> failedServices = new HashSet<>();
   private List<CompletableFuture<IngressCheck.Result>> requests = List.of();
 
@@ -97,15 +102,18 @@ final class DeploymentMonitor {
   /**
    * Evaluates an observation. A deployment that has already failed can only pass.
    *
+   * @param startingDatabases the databases that are initializing or recovering
    * @param rejection Docker's reason for rejecting the stack
    * @param awaitsRegistry whether a pull has failed for a reason that is not known yet
    * @param now the time on a monotonic clock
    */
   Optional<Verdict> evaluate(
       List<StackList.Service> services,
+      List<ServiceName> startingDatabases,
       Optional<String> rejection,
       boolean awaitsRegistry,
       Duration now) {
+    databaseStarts.keySet().retainAll(startingDatabases);
     Optional<Verdict> verdict;
     if (services.stream().allMatch(service -> service.state() == State.RUNNING)) {
       verdict = whileRunning(now);
@@ -114,7 +122,9 @@ final class DeploymentMonitor {
       responding.stop();
       unreachable.stop();
       requests = List.of();
-      verdict = whileNotRunning(services, rejection, awaitsRegistry, now);
+      verdict =
+          whileNotRunning(services, rejection, awaitsRegistry, now)
+              .or(() -> whileDatabasesStart(startingDatabases, now));
     }
     return verdict.filter(found -> isPending() || found.decision() == Decision.PASS);
   }
@@ -162,6 +172,24 @@ final class DeploymentMonitor {
             ? timing.rollbackTimeout()
             : timing.failureTimeout();
     return Optional.of(verdict).filter(_ -> failing.hasRun(timeout, now));
+  }
+
+  /** A rollback would interrupt a long recovery or upgrade, so the deployment only fails. */
+  private Optional<Verdict> whileDatabasesStart(List<ServiceName> databases, Duration now) {
+    String message =
+        "the database does not accept connections %d minutes after its start"
+            .formatted(DatabaseEngine.START_TIMEOUT.toMinutes());
+    List<Problem> problems = new ArrayList<>();
+    for (ServiceName database : databases) {
+      if (databaseStarts
+          .computeIfAbsent(database, _ -> new Timer())
+          .hasRun(DatabaseEngine.START_TIMEOUT, now)) {
+        problems.add(new Problem(Cause.TASKS_FAILED, Optional.of(database), message));
+      }
+    }
+    return problems.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Verdict(Decision.FAIL, problems));
   }
 
   private boolean isStartingWithoutFailure(StackList.Service service) {

@@ -171,7 +171,12 @@ public final class HealthGateController {
       Optional<DeploymentMonitor.Verdict> verdict =
           monitors
               .computeIfAbsent(deployment, _ -> monitor(deployment, pass.get().input()))
-              .evaluate(services, rejection(deployment), awaitsRegistry, now);
+              .evaluate(
+                  services,
+                  status.map(StackStatus::startingDatabases).orElse(List.of()),
+                  rejection(deployment),
+                  awaitsRegistry,
+                  now);
       if (verdict.isPresent()) {
         monitors.remove(deployment);
         new HealthVerdictWriter(context, deployment.stack(), deployment.desired())

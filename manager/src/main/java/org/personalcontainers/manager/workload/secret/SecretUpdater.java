@@ -288,7 +288,8 @@ public record SecretUpdater(ApiContext context, SecretName name) {
                       retention.lastRunRevision(),
                       Optional.of(gate(run)),
                       run.earlierUpdates(),
-                      run.blockVolumes()))
+                      run.blockVolumes(),
+                      run.dependencies()))
           .map(run -> retention.observed().map(stack -> stack.startDeployment(run)).orElse(run));
     }
 

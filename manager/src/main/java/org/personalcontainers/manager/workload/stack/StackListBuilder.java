@@ -25,7 +25,9 @@ import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
+import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.plan.StartOrder;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.ManagerSelection;
 import org.personalcontainers.core.spec.StackName;
@@ -34,6 +36,7 @@ import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
 import org.personalcontainers.manager.workload.stack.StackStateLookup.DeployingStacks;
 
@@ -169,7 +172,11 @@ public record StackListBuilder(
       StackName name, DesiredStack.Running run, Optional<StackStatus> observed) {
     List<StackList.Service> services = services(input, run, observed);
     State worst =
-        services.stream().map(StackList.Service::state).max(BY_SEVERITY).orElse(State.STARTING);
+        services.stream()
+            .map(StackList.Service::state)
+            .map(state -> state == State.WAITING ? State.STARTING : state)
+            .max(BY_SEVERITY)
+            .orElse(State.STARTING);
     Optional<String> reason = worst == State.RUNNING ? Optional.empty() : deployError.apply(name);
     State state = worst == State.STARTING && reason.isPresent() ? State.FAILED : worst;
     Optional<StackRevision> revision = repository.find(name, run.content());
@@ -358,23 +365,34 @@ public record StackListBuilder(
                     Optional.ofNullable(run.services().get(service)),
                     Optional.ofNullable(existing.get(service)),
                     run))
+        .map(service -> awaitingServices(new StartOrder(run, existing), service))
         .map(service -> awaitingVolume(input, run, service))
         .toList();
+  }
+
+  /** A deployed service that lacks tasks also waits while a database that it needs is away. */
+  private static StackList.Service awaitingServices(StartOrder order, StackList.Service service) {
+    List<ServiceName> awaited = order.awaitedBy(service.name());
+    if (awaited.isEmpty() && service.running() < service.desired()) {
+      awaited = order.unavailableDatabasesOf(service.name());
+    }
+    if (service.state() != State.STARTING || awaited.isEmpty()) {
+      return service;
+    }
+    return new StackList.Service(
+        service.name(),
+        service.image(),
+        service.running(),
+        service.desired(),
+        State.WAITING,
+        "waiting for " + NameListFormatter.format(awaited));
   }
 
   /** Swarm reports an error for a task that only waits until its block volume is mounted. */
   private static StackList.Service awaitingVolume(
       PlanningInput input, DesiredStack.Running run, StackList.Service service) {
-    return run.blockVolumeGroups().stream()
+    return BlockPlacement.awaitedVolume(input, run, service.name())
         .filter(_ -> service.state() == State.STARTING || service.state() == State.FAILED)
-        .filter(group -> group.services().contains(service.name()))
-        .flatMap(group -> group.volumes().stream())
-        .filter(
-            volume ->
-                input.swarm().stream()
-                    .flatMap(view -> view.cluster().nodes().values().stream())
-                    .noneMatch(node -> node.isReady() && node.labels().containsKey(volume.label())))
-        .findFirst()
         .map(
             volume ->
                 new StackList.Service(
@@ -392,7 +410,7 @@ public record StackListBuilder(
           state ->
               switch (state) {
                 case RUNNING, COMPLETED, SCHEDULED, MODIFIED -> 0;
-                case STARTING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
+                case STARTING, WAITING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
                 case FAILED -> 2;
                 case ROLLED_BACK -> 3;
               });
@@ -428,7 +446,9 @@ public record StackListBuilder(
 
   private static StackList.Service toService(
       ServiceName name, ServiceStatus observed, State state) {
-    String note = state == State.RUNNING ? "" : observed.error().map(TaskError::message).orElse("");
+    String progress = observed.isStartingDatabase() ? "does not accept connections yet" : "";
+    String note =
+        state == State.RUNNING ? "" : observed.error().map(TaskError::message).orElse(progress);
     return new StackList.Service(
         name, observed.image(), observed.running(), observed.desired(), state, note);
   }

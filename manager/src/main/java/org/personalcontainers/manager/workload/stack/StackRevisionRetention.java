@@ -11,6 +11,7 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.plan.StartOrder;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -289,10 +290,16 @@ public record StackRevisionRetention(
    */
   private boolean isRollingOut() {
     return observed
-        .filter(existing -> SettledStack.of(existing).isEmpty())
+        .filter(existing -> SettledStack.of(existing).isEmpty() || hasDeferredServices())
         .filter(
             existing ->
                 existing.services().values().stream().noneMatch(StackRevisionRetention::isPaused))
+        .isPresent();
+  }
+
+  private boolean hasDeferredServices() {
+    return desiredRunning()
+        .filter(run -> !StartOrder.of(run, observed).deferred().isEmpty())
         .isPresent();
   }
 

@@ -19,6 +19,7 @@ import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.core.compose.yaml.ServiceDependencies;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
@@ -161,7 +162,8 @@ public record StackStateLookup(ApiContext context, StackName name) {
       StackName name, SecretReferences.Resolved resolved, Optional<StackStatus> existing) {
     DesiredStack.Running deployment =
         new DesiredStack.Running(resolved.stack().content(), resolved.services(), 0)
-            .withBlockVolumes(NamedVolumes.blockGroups(resolved.stack(), name));
+            .withBlockVolumes(NamedVolumes.blockGroups(resolved.stack(), name))
+            .withDependencies(ServiceDependencies.of(resolved.stack()));
     return existing.map(stack -> stack.startDeployment(deployment)).orElse(deployment);
   }
 
@@ -181,7 +183,8 @@ public record StackStateLookup(ApiContext context, StackName name) {
               run.lastGoodRevision(),
               run.gate(),
               run.earlierUpdates(),
-              run.blockVolumes());
+              run.blockVolumes(),
+              run.dependencies());
       case DesiredStack.Stopped stopped -> new DesiredStack.Stopped(content, stopped.settings());
       case DesiredStack.Removed removed -> removed;
     };

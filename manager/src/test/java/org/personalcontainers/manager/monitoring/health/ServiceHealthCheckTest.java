@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.Severity;
@@ -69,6 +70,17 @@ class ServiceHealthCheckTest {
     observe(web -> web.desired(3).running(2).error(Optional.of(TaskError.of("no suitable node"))));
     Finding finding = only("SERVICE_DEGRADED service/shop_web");
     assertWording(finding.message());
+  }
+
+  @Test
+  void reportsServiceThatWaitsForJobThatKeepsRunning() throws InterruptedException {
+    fixture.deploy(
+        "shop",
+        "services: {job: {image: x}, web: {image: x, depends_on: {job: {condition: service_completed_successfully}}}}",
+        Map.of());
+    observe(web -> web.content(Optional.of(ContentHash.of("earlier"))));
+
+    assertWording(only("SERVICE_NOT_STARTING service/shop_web").message());
   }
 
   @Test
