@@ -3,12 +3,13 @@ package org.personalcontainers.agent.background;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,9 +36,24 @@ final class FileTreeCopyTest implements JobContext {
     return run("sh", "-ec", "cd \"$1\"; " + script, "sh", directory.toString()).strip();
   }
 
+  /** Installing needs root. Another user gets the error of apt-get, and the command to run. */
+  @BeforeAll
+  static void installRsync() {
+    String script =
+        "command -v rsync || { apt-get -q update; apt-get -q -y install --no-install-recommends rsync; }";
+    CommandRunner.Result result =
+        new ProcessCommandRunner(List.of())
+            .run(
+                Duration.ofMinutes(5),
+                List.of("env", "DEBIAN_FRONTEND=noninteractive", "sh", "-c", script));
+    assertTrue(
+        result instanceof CommandRunner.Exited(int code, _, _) && code == 0,
+        () -> "rsync is missing; run: sudo apt-get install rsync\n" + result);
+  }
+
   @BeforeEach
   void createFiles() throws IOException {
-    assumeTrue(Files.exists(Path.of("/usr/bin/rsync")), "rsync is not installed");
+
     shell(
         "mkdir -p from/sub to; chmod 700 from; cd from; echo data > sub/file; chmod 640 sub/file;"
             + " ln sub/file hard; ln -s /etc/passwd soft; truncate -s 64M sparse; echo end >> sparse");
