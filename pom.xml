@@ -55,8 +55,8 @@
     <!-- Most test JVMs exit before the optimizing JIT compiler repays its CPU time. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- Test tiers: the profiles e2e and e2e-full override the excluded tags. See CONTRIBUTING.md. -->
-    <tests.excluded>e2e</tests.excluded>
-    <sim.seeds>1000</sim.seeds>
+    <tests.excluded>e2e | slow</tests.excluded>
+    <sim.seeds>100</sim.seeds>
     <micrometer.version>1.17.2</micrometer.version>
   </properties>
 
@@ -457,13 +457,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- Compiler warnings, Error Prone and NullAway. The pcctl launcher skips them with -Dquick. -->
+      <!-- Compiler warnings, Error Prone and NullAway. They triple the time to compile, so only CI runs them by default. -->
       <id>static-analysis</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
       <build>
         <pluginManagement>
           <plugins>
@@ -539,7 +534,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the smoke suite on real nodes. Requires root. -->
+      <!-- Adds the slow tests, and the smoke suite on real nodes. Requires root. -->
       <id>e2e</id>
       <properties>
         <tests.excluded>e2e &amp; !smoke</tests.excluded>

@@ -13,6 +13,8 @@
   <name>CLI</name>
 
   <properties>
+    <!-- These tests run for minutes, and hash passwords, so the optimizing JIT compiler pays off. -->
+    <tests.jit>-XX:TieredStopAtLevel=4</tests.jit>
     <picocli.version>4.7.7</picocli.version>
     <picocli.sources>${project.build.directory}/picocli-sources</picocli.sources>
     <deb>${project.build.directory}/deb</deb>

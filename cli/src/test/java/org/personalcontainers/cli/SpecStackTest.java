@@ -8,12 +8,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 
 /** Tests stacks that are listed in cluster.yml against the real API. */
 final class SpecStackTest {
@@ -112,6 +117,12 @@ final class SpecStackTest {
 
   @Test
   void deploysListedCatalogueStackWithItsFilesAndPasswords() throws IOException {
+    // Otherwise each command would wait a minute for the nodes to report their block volumes.
+    FakeClusterAccess cluster = fixture.apiFixture().cluster();
+    for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {
+      NodeStatus withBlocks = status.toBuilder().blocks(Optional.of(BlockStatus.NONE)).build();
+      cluster.observe(status.node(), new Observation.Reachable(withBlocks, List.of()));
+    }
     List<String> names = List.of("postgres", "registry", "verdaccio");
     String out =
         applyStacks(

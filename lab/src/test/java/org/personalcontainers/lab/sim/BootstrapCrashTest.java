@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -31,6 +32,7 @@ import org.personalcontainers.manager.control.reconciler.PlanFunction;
  * converge without approvals and without violating an invariant. The CLI is not a victim, because
  * it only sends the initial request.
  */
+@Tag("slow")
 final class BootstrapCrashTest {
   private static final long SEED = 1;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -16,6 +17,7 @@ import org.personalcontainers.manager.control.planner.Planner;
 import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Checks that the simulator detects every mutation with the expected invariant. */
+@Tag("slow")
 final class MutationTest {
   private static final long MAX_SEEDS = 10_000;
 

@@ -27,6 +27,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.ingress.DockerSocketProxy;
@@ -39,6 +40,7 @@ import org.personalcontainers.transport.identity.RemotePeer;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
 /** Checks that the agent's packaged heap size is enough for swarm's full task history. */
+@Tag("slow")
 class LongTaskListTest extends StackDaemonFixture {
   /** Four global services on 50 nodes. */
   private static final int SLOTS = 200;

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.health.StateVersion;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.JsonCodec;
@@ -65,6 +66,7 @@ public final class FakeClusterAccess implements ClusterAccess {
   private final SortedMap<NodeName, String> unreachableManagers = new TreeMap<>();
   private final Map<NodeStep, StepResult.Blocked> stuck = new HashMap<>();
   private final Map<NodeStep, StepResult.Retry> delayed = new HashMap<>();
+  private @Nullable ReconcilePass cachedPass;
   private boolean executesSteps = true;
   private Optional<ClusterState> frozenState = Optional.empty();
   private boolean member;
@@ -224,9 +226,17 @@ public final class FakeClusterAccess implements ClusterAccess {
     return observesReadOnly ? Optional.of(SortedCopies.copy(observations)) : Optional.empty();
   }
 
+  /** Plans only after a change, because one request reads the last pass many times. */
   private ReconcilePass pass(ClusterState now) {
-    PlanningInput input = now.planningInput(observations);
-    return new ReconcilePass(3, now, input, ValidatingPlanner.planAndValidate(input), index);
+    if (cachedPass == null
+        || cachedPass.at() != index
+        || !cachedPass.state().equals(now)
+        || !cachedPass.input().observations().equals(observations)) {
+      PlanningInput input = now.planningInput(observations);
+      cachedPass =
+          new ReconcilePass(3, now, input, ValidatingPlanner.planAndValidate(input), index);
+    }
+    return cachedPass;
   }
 
   @Override

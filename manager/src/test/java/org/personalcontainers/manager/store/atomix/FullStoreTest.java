@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The heap size in the Debian package is enough for a full store. */
+@Tag("slow")
 class FullStoreTest {
   private static final long TIMEOUT_MINUTES = 3;
 
