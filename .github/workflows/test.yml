@@ -30,7 +30,7 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - name: Run the tests and the smoke suite
+      - name: Run the tests, the demo and the smoke suite
         run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
