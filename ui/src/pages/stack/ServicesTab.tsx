@@ -181,7 +181,9 @@ export function ServicesTab({ stack }: StackProps) {
             Status: ({ name, state, note }) => (
               <>
                 <State value={withFindings(state, "service", `${stack.name}_${name}`)} />
-                {note && !isExplained(stack.name, name) && <small>{printable(note)}</small>}
+                {note && (state === "waiting" || !isExplained(stack.name, name)) && (
+                  <small>{printable(note)}</small>
+                )}
               </>
             ),
             Replicas: ({ running, desired }) => `${running}/${desired}`,

@@ -132,7 +132,10 @@ public final class StackTables {
                 ? "-"
                 : service.running() + "/" + service.desired(),
             shortImage(service.image()),
-            stacks.explains(stack.name(), service.name()) ? "" : service.note());
+            service.state() != StackList.State.WAITING
+                    && stacks.explains(stack.name(), service.name())
+                ? ""
+                : service.note());
       }
     }
     return rows.build();

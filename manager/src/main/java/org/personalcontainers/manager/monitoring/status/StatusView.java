@@ -7,9 +7,12 @@ import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.ClusterStatus.CacheInfo;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.plan.StartOrder;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.operation.OperationView;
 import org.personalcontainers.manager.control.preview.PlanView;
@@ -77,6 +80,20 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
         : ClusterStatus.State.BLOCKED;
   }
 
+  /** The plan has no step for a service that waits for its dependencies. */
+  private static boolean isDeployingInOrder(PlanningInput input) {
+    return input.stacks().entrySet().stream()
+        .anyMatch(
+            stack ->
+                stack.getValue() instanceof DesiredStack.Running run
+                    && run.gate()
+                        .filter(gate -> gate.status() == HealthGate.Status.PENDING)
+                        .isPresent()
+                    && !StartOrder.of(run, input.observedStack(stack.getKey()))
+                        .deferred()
+                        .isEmpty());
+  }
+
   private ClusterStatus.State state(
       PlanningInput input,
       LeaderProblems problems,
@@ -103,6 +120,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
     }
     // During a drain, swarm is moving tasks.
     if (hasWait(waiting, PlanResponse.Kind.OPERATION)
+        || isDeployingInOrder(input)
         || waiting.stream()
             .anyMatch(wait -> wait.subject().kind() == PlanSubject.Kind.AVAILABILITY)) {
       return ClusterStatus.State.RECONCILING;
