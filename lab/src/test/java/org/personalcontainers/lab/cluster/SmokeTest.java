@@ -28,9 +28,9 @@ import org.personalcontainers.lab.real.RetryingCli;
 
 /**
  * Runs the transcript in the README on one shared lab, then cuts the power and adds a fourth node.
- * Each test builds on the previous one.
+ * Each test builds on the previous one. The smoke suite omits the power cuts, because CI cuts the
+ * power in the demo.
  */
-@Tag("smoke")
 @RealNodes(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -55,17 +55,18 @@ class SmokeTest {
             .toList();
     lab = sharedLab;
     pi1 = lab.node("pi1");
+    new LabBootstrapper(lab).writeJoinFiles();
   }
 
   @Test
   @Order(1)
   void joinFileSurvivesAnImmediatePowerCut() {
-    new LabBootstrapper(lab).writeJoinFiles();
     powerCycle(List.of(pi1.name()));
     assertEquals(lab.node("pi2").output("cat", JOIN_FILE), pi1.output("cat", JOIN_FILE));
   }
 
   @Test
+  @Tag("smoke")
   @Order(2)
   void bootstrapCreatesTheSwarmAndTheVolume() {
     new LabBootstrapper(lab).awaitJoinRequests();
@@ -76,6 +77,7 @@ class SmokeTest {
   }
 
   @Test
+  @Tag("smoke")
   @Order(3)
   void everyNodeServesAnAppWithAnAcmeCertificate() {
     PebbleServer pebble = PebbleServer.start(lab, pi1, lab.node("pi2"));
@@ -100,6 +102,7 @@ class SmokeTest {
   }
 
   @Test
+  @Tag("smoke")
   @Order(4)
   void webUiShowsTheCluster() throws Exception {
     new BrowserTests(lab, "httpd:2.4", DOMAIN).run("tests/smoke.spec.ts");
@@ -118,12 +121,14 @@ class SmokeTest {
   }
 
   @Test
+  @Tag("smoke")
   @Order(6)
   void fourthNodeJoinsAutomatically() {
+    pi1.shell("echo shared > " + DATA_FILE);
     lab.up(4, List.of());
     new LabBootstrapper(lab).writeJoinFiles();
     ClusterHealthCheck.await(lab, TIMEOUT);
-    assertEquals("acknowledged", lab.node("pi4").output("cat", DATA_FILE));
+    assertEquals("shared", lab.node("pi4").output("cat", DATA_FILE));
   }
 
   private void powerCycle(List<NodeName> names) {
