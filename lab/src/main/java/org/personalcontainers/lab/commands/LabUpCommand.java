@@ -9,6 +9,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.cluster.DemoApp;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
 import org.personalcontainers.lab.real.CpuArchitecture;
+import org.personalcontainers.lab.real.DiskSizes;
 import org.personalcontainers.lab.real.LabDockerVersion;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabLayout;
@@ -88,6 +89,18 @@ public final class LabUpCommand implements Callable<Integer> {
       description = "Docker Engine of new nodes: 26 or 28 (default: the last choice, or 26).")
   private Optional<String> docker = Optional.empty();
 
+  @Option(
+      names = "--system-disk",
+      paramLabel = "GIB",
+      description = "Size of the system disk of new nodes (default: 4).")
+  private Optional<Integer> systemDisk = Optional.empty();
+
+  @Option(
+      names = "--brick-disk",
+      paramLabel = "GIB",
+      description = "Size of the brick disk of new nodes (default: 16).")
+  private Optional<Integer> brickDisk = Optional.empty();
+
   @Override
   public Integer call() {
     if (demo && bare) {
@@ -96,6 +109,12 @@ public final class LabUpCommand implements Callable<Integer> {
     }
     long start = System.nanoTime();
     RealLab lab = labOption.lab();
+    if (systemDisk.isPresent() || brickDisk.isPresent()) {
+      lab.useDiskSizes(
+          new DiskSizes(
+              systemDisk.orElse(DiskSizes.DEFAULT.systemGib()),
+              brickDisk.orElse(DiskSizes.DEFAULT.brickGib())));
+    }
     lab.up(layout(), docker.map(LabDockerVersion::parse));
     lab.nodes().forEach(node -> System.out.println("  " + node.name() + "  " + node.address()));
     if (!bare) {

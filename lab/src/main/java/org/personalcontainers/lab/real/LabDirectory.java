@@ -29,6 +29,14 @@ record LabDirectory(LabName name, Path path) {
     HostFiles.write(path.resolve("docker"), version.toString());
   }
 
+  DiskSizes diskSizes() {
+    return HostFiles.read(path.resolve("disks")).map(DiskSizes::parse).orElse(DiskSizes.DEFAULT);
+  }
+
+  void save(DiskSizes sizes) {
+    HostFiles.write(path.resolve("disks"), sizes.toString());
+  }
+
   Optional<OwnerProcess> owner() {
     return HostFiles.read(path.resolve("process")).map(OwnerProcess::parse);
   }

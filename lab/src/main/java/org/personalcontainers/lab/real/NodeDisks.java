@@ -10,20 +10,17 @@ import java.util.List;
  * node runs as a container.
  */
 record NodeDisks(Path directory) {
-  static final String SYSTEM_SIZE = "4G";
-
-  /** Has room for several block volumes. Only blocks that were written take space on the host. */
-  static final String BRICK_SIZE = "16G";
+  static final String SYSTEM_SIZE = DiskSizes.DEFAULT.systemGib() + "G";
 
   boolean exist() {
     return Files.exists(system()) && Files.exists(brick());
   }
 
   /** Replaces both disks with new ones. An existing snapshot is kept. */
-  void create(Path baseImage) {
+  void create(Path baseImage, DiskSizes sizes) {
     HostFiles.createDirectory(directory);
     Path newBrick = directory.resolve(".brick.fresh");
-    HostCommand.of("truncate", "-s", BRICK_SIZE, newBrick.toString()).runChecked();
+    HostCommand.of("truncate", "-s", sizes.brickGib() + "G", newBrick.toString()).runChecked();
     HostCommand.of(
             "mkfs.ext4",
             "-q",
@@ -33,7 +30,15 @@ record NodeDisks(Path directory) {
             newBrick.toString())
         .runChecked();
     HostFiles.move(newBrick, brick());
+    replaceSystem(baseImage, sizes);
+  }
+
+  /** Replaces the system disk with a new one, and keeps the brick disk. */
+  void replaceSystem(Path baseImage, DiskSizes sizes) {
     replaceSystem(baseImage);
+    if (sizes.systemGib() > DiskSizes.DEFAULT.systemGib()) {
+      HostCommand.of("resize2fs", "-f", system().toString(), sizes.systemGib() + "G").runChecked();
+    }
   }
 
   /** Takes a crash-consistent snapshot. The journal is replayed when the node boots from it. */
@@ -81,8 +86,7 @@ record NodeDisks(Path directory) {
     return attached.isEmpty();
   }
 
-  /** Replaces the system disk and keeps the brick disk. */
-  void replaceSystem(Path source) {
+  private void replaceSystem(Path source) {
     Path temporary = directory.resolve(".system.fresh");
     DiskPool.copy(source, temporary);
     HostFiles.move(temporary, system());

@@ -47,6 +47,12 @@ public final class RealLab implements AutoCloseable {
     up(layout, Optional.ofNullable(System.getProperty("lab.docker")).map(LabDockerVersion::parse));
   }
 
+  /** The sizes apply to all nodes that are created or wiped from now on. */
+  public void useDiskSizes(DiskSizes sizes) {
+    upWithoutNodes();
+    directory.save(sizes);
+  }
+
   /** A Docker version applies to all nodes that are created or wiped from now on. */
   public void up(LabLayout layout, Optional<LabDockerVersion> docker) {
     upWithoutNodes();
@@ -232,7 +238,7 @@ public final class RealLab implements AutoCloseable {
     changeDisks(
         name,
         node -> {
-          node.disks().create(baseImageFor(node));
+          node.disks().create(baseImageFor(node), directory.diskSizes());
           node.disks().disableGlusterd();
         });
   }
@@ -242,7 +248,7 @@ public final class RealLab implements AutoCloseable {
     changeDisks(
         name,
         node -> {
-          node.disks().replaceSystem(baseImageFor(node));
+          node.disks().replaceSystem(baseImageFor(node), directory.diskSizes());
           node.disks().disableGlusterd();
         });
   }
@@ -298,7 +304,7 @@ public final class RealLab implements AutoCloseable {
   }
 
   private void createDisks(List<RealNode> nodes) {
-    Parallel.forEach(nodes, node -> node.disks().create(baseImageFor(node)));
+    Parallel.forEach(nodes, node -> node.disks().create(baseImageFor(node), directory.diskSizes()));
   }
 
   private Path baseImageFor(RealNode node) {
